@@ -238,7 +238,7 @@ class JsonCodec {
 
   template <class Sequence>
   void sequence(Sequence& values) {
-    using Value = typename Sequence::value_type;
+    using Value = Sequence::value_type;
     if (!is_reading()) {
       *out_ = Json::array();
       for (const Value& value : values) {

@@ -26,6 +26,10 @@ constexpr std::string_view kDigestEnd = " -->\n";
 constexpr const char* kOldPrefix = "cib-";
 constexpr const char* kAsidePrefix = "cib-aside-";
 
+bool is_missing(const Error& error) {
+  return error.code == std::errc::no_such_file_or_directory;
+}
+
 /// The text without its digest line, if that matches.
 Result<std::string_view> checked(std::string_view stored) {
   const std::size_t at = stored.rfind(kDigestStart);
@@ -45,10 +49,14 @@ Result<std::string_view> checked(std::string_view stored) {
 }
 
 /// Files "<prefix>N.xml" of the directory, newest first.
-std::vector<Generation> generations(Files& files, const std::string& directory,
-                                    std::string_view prefix) {
+Result<std::vector<Generation>> generations(Files& files, const std::string& directory,
+                                            std::string_view prefix) {
   std::vector<Generation> found;
-  for (const std::string& name : files.list(directory).value_or({})) {
+  const auto names = files.list(directory);
+  if (!names) {
+    return is_missing(names.error()) ? Result<std::vector<Generation>>(found) : names.error();
+  }
+  for (const std::string& name : *names) {
     if (name.compare(0, prefix.size(), prefix) != 0) {
       continue;
     }
@@ -62,16 +70,28 @@ std::vector<Generation> generations(Files& files, const std::string& directory,
   return found;
 }
 
-std::string next_path(const std::string& directory, std::string_view prefix,
-                      const std::vector<Generation>& existing) {
-  const std::uint64_t next = existing.empty() ? 1 : existing.front().number + 1;
-  return directory + "/" + std::string(prefix) + std::to_string(next) + ".xml";
+Result<std::string> next_path(Files& files, const std::string& directory, std::string_view prefix) {
+  const auto existing = generations(files, directory, prefix);
+  if (!existing) {
+    return existing.error();
+  }
+  const std::uint64_t next = existing->empty() ? 1 : existing->front().number + 1;
+  return formatted("{}/{}{}.xml", directory, prefix, next);
 }
 
-void prune(Files& files, const std::vector<Generation>& existing, std::size_t keep) {
+void prune(Files& files, const std::string& directory, std::string_view prefix, std::size_t keep) {
+  const std::vector<Generation> existing = generations(files, directory, prefix).value_or({});
   for (std::size_t i = keep; i < existing.size(); ++i) {
     files.remove(existing[i].path);
   }
+}
+
+Status sync_and_unmark(Files& files, const std::string& directory) {
+  Status synced = files.sync_directory(directory);
+  if (synced) {
+    files.remove(directory + "/" + kUnsynced);
+  }
+  return synced;
 }
 
 }  // namespace
@@ -80,8 +100,13 @@ bool has_valid_digest(std::string_view stored) {
   return static_cast<bool>(checked(stored));
 }
 
-std::string next_generation_path(Files& files, const std::string& directory) {
-  return next_path(directory, kOldPrefix, generations(files, directory, kOldPrefix));
+bool is_absent(Files& files, const std::string& path) {
+  const Result<std::string> content = files.read(path, 0);
+  return !content && is_missing(content.error());
+}
+
+Result<std::string> next_generation_path(Files& files, const std::string& directory) {
+  return next_path(files, directory, kOldPrefix);
 }
 
 void write_copy(Files& files, const std::string& directory, std::string_view stored) {
@@ -93,7 +118,7 @@ void write_copy(Files& files, const std::string& directory, std::string_view sto
   static_cast<void>(files.overwrite(directory + "/" + kSignature, ""));
 }
 
-std::vector<Generation> past_generations(Files& files, const std::string& directory) {
+Result<std::vector<Generation>> past_generations(Files& files, const std::string& directory) {
   return generations(files, directory, kOldPrefix);
 }
 
@@ -144,12 +169,7 @@ Result<UniqueFd> lock_directory(const std::string& directory) {
 }
 
 Status complete_write(Files& files, const std::string& directory) {
-  const std::string mark = directory + "/" + kUnsynced;
-  Status synced = files.exists(mark) ? files.sync_directory(directory) : Done{};
-  if (synced) {
-    files.remove(mark);
-  }
-  return synced;
+  return is_absent(files, directory + "/" + kUnsynced) ? Done{} : sync_and_unmark(files, directory);
 }
 
 Status write_generation(Files& files, const std::string& directory, std::string_view text,
@@ -163,57 +183,68 @@ Status write_generation(Files& files, const std::string& directory, std::string_
   if (Status marked = files.overwrite(directory + "/" + kUnsynced, ""); !marked) {
     return marked;
   }
-  if (const Status kept = files.link(newest, next_generation_path(files, directory));
-      !kept && kept.error().code != std::errc::no_such_file_or_directory) {
+  const Result<std::string> previous = next_generation_path(files, directory);
+  if (const Status kept = previous ? files.link(newest, *previous) : previous.error();
+      !kept && !is_missing(kept.error())) {
     return fail_errno("cannot keep the previous version of " + newest, kept.error().code.value());
   }
   if (Status renamed = files.rename(temporary, newest); !renamed) {
     return renamed;
   }
   write_copy(files, directory, stored);
-  if (auto synced = complete_write(files, directory); !synced) {
+  if (auto synced = sync_and_unmark(files, directory); !synced) {
     return synced;
   }
-  prune(files, generations(files, directory, kOldPrefix),
-        static_cast<std::size_t>(std::max(keep, 1)));
+  prune(files, directory, kOldPrefix, static_cast<std::size_t>(std::max(keep, 1)));
   return Done{};
 }
 
+std::optional<Loaded> load_copy(Files& files, const std::string& directory,
+                                const std::optional<cib::Version>& checkpoint) {
+  Result<Loaded> copy = load_generation(files, directory + "/" + kCopy);
+  if (!copy || checkpoint > copy->document.version()) {
+    return std::nullopt;
+  }
+  return std::move(*copy);
+}
+
 Result<Loaded> load_newest(Files& files, const std::string& directory) {
-  std::vector<std::string> candidates;
-  const std::string newest = directory + "/" + kNewest;
-  if (files.exists(newest)) {
-    candidates.push_back(newest);
+  std::string path = directory + "/" + kNewest;
+  Result<Loaded> found = load_generation(files, path);
+  if (found) {
+    return found;
   }
-  for (const Generation& old : generations(files, directory, kOldPrefix)) {
-    candidates.push_back(old.path);
+  const bool has_newest = !is_missing(found.error());
+  const auto past = past_generations(files, directory);
+  if (!past) {
+    return past.error();
   }
-  Loaded loaded;
-  if (candidates.empty()) {
-    // A directory that cannot be read is not one without a configuration.
-    if (const auto names = files.list(directory);
-        !names && names.error().code != std::errc::no_such_file_or_directory) {
-      return names.error();
+  if (!has_newest && past->empty()) {
+    return Loaded();
+  }
+  std::string complaints = has_newest ? path + ": " + found.error().context : "";
+  for (auto old = past->begin(); old != past->end() && !found; ++old) {
+    path = old->path;
+    found = load_generation(files, path);
+    if (!found) {
+      complaints += (complaints.empty() ? "" : "; ") + path + ": " + found.error().context;
     }
-    return loaded;
   }
-  std::string complaints;
-  for (const std::string& path : candidates) {
-    auto found = load_generation(files, path);
-    if (found) {
-      if (!complaints.empty()) {
-        loaded.notices.push_back(
-            formatted("The configuration on disk is damaged. Using {} (version {}) instead. "
-                      "Damaged files: {}",
-                      path, found->document.version().text(), complaints));
-      } else if (path != newest) {
-        loaded.notices.push_back(formatted("{} is missing. Using {} (version {}) instead", newest,
-                                           path, found->document.version().text()));
-      }
-      found->notices = std::move(loaded.notices);
-      return found;
-    }
-    complaints += (complaints.empty() ? "" : "; ") + path + ": " + found.error().context;
+  const auto checkpoint = found ? std::optional(found->document.version()) : std::nullopt;
+  if (auto copy = has_newest ? load_copy(files, directory, checkpoint) : std::nullopt) {
+    path = directory + "/" + kCopy;
+    found = std::move(*copy);
+  }
+  if (found) {
+    const std::string version = found->document.version().text();
+    found->notices.push_back(
+        complaints.empty()
+            ? formatted("{} is missing. Using {} (version {}) instead", directory + "/" + kNewest,
+                        path, version)
+            : formatted("The configuration on disk is damaged. Using {} (version {}) instead. "
+                        "Damaged files: {}",
+                        path, version, complaints));
+    return found;
   }
   return fail(Errc::corrupt, "cannot load the configuration: no valid CIB file in " + directory +
                                  " (" + complaints +
@@ -229,8 +260,9 @@ bool belongs_to_cluster(const Loaded& loaded) {
 
 Result<std::string> copy_damaged(Files& files, const std::string& directory) {
   const std::string target = directory + "/damaged";
-  Status copied = files.make_directory(target, 0750);
-  for (const std::string& name : files.list(directory).value_or({})) {
+  const auto names = files.list(directory);
+  Status copied = names ? files.make_directory(target, 0750) : names.error();
+  for (const std::string& name : names.value_or({})) {
     if (copied && name.ends_with(".xml")) {
       const auto text = files.read(formatted("{}/{}", directory, name), cib::Document::kMaxBytes);
       copied = text ? files.create(formatted("{}/{}", target, name), *text, kMode) : text.error();
@@ -241,12 +273,12 @@ Result<std::string> copy_damaged(Files& files, const std::string& directory) {
 }
 
 Result<std::string> keep_aside(Files& files, const std::string& directory, std::string_view text) {
-  const std::string path =
-      next_path(directory, kAsidePrefix, generations(files, directory, kAsidePrefix));
-  if (auto written = files.replace(path, with_digest(text), kMode); !written) {
+  Result<std::string> path = next_path(files, directory, kAsidePrefix);
+  if (const Status written = path ? files.replace(*path, with_digest(text), kMode) : path.error();
+      !written) {
     return written.error();
   }
-  prune(files, generations(files, directory, kAsidePrefix), kAsideKept);
+  prune(files, directory, kAsidePrefix, kAsideKept);
   return path;
 }
 

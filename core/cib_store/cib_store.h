@@ -46,6 +46,7 @@ struct Loaded {
 bool belongs_to_cluster(const Loaded& loaded);
 
 /// The newest generation whose digest and structure are good. No file at all: a new, empty CIB.
+/// If cib.xml is damaged or unreadable, its copy takes its place.
 /// Files, but none good: an error that names each with what is wrong with it.
 Result<Loaded> load_newest(Files& files, const std::string& directory);
 
@@ -57,8 +58,8 @@ struct Generation {
   std::uint64_t number = 0;
   std::string path;
 };
-/// Those before the newest, the youngest first.
-std::vector<Generation> past_generations(Files& files, const std::string& directory);
+/// Those before the newest, the youngest first. Errors: the directory exists but cannot be read.
+Result<std::vector<Generation>> past_generations(Files& files, const std::string& directory);
 /// Errors: it cannot be read; Errc::corrupt.
 Result<Loaded> load_generation(Files& files, const std::string& path);
 

@@ -14,22 +14,12 @@ namespace {
 using Outcome = Reconciled::Outcome;
 
 std::optional<cib::Version> newest_checkpoint(Files& files, const std::string& directory) {
-  for (const Generation& past : past_generations(files, directory)) {
+  for (const Generation& past : past_generations(files, directory).value_or({})) {
     if (const Result<Loaded> loaded = load_generation(files, past.path)) {
       return loaded->document.version();
     }
   }
   return std::nullopt;
-}
-
-/// The copy of the last stored configuration. An earlier release may have left an outdated one.
-std::optional<Loaded> last_stored(Files& files, const std::string& directory,
-                                  const std::optional<cib::Version>& checkpoint) {
-  Result<Loaded> copy = load_generation(files, directory + "/" + kCopy);
-  if (!copy || checkpoint > copy->document.version()) {
-    return std::nullopt;
-  }
-  return std::move(*copy);
 }
 
 cib::Version without_updates(cib::Version version) {
@@ -39,7 +29,7 @@ cib::Version without_updates(cib::Version version) {
 
 Result<cib::Document> edit_in(Files& files, const std::string& directory, const std::string& text,
                               const std::optional<Loaded>& last) {
-  const bool is_released = last && !files.exists(directory + "/" + kSignature);
+  const bool is_released = last && is_absent(files, directory + "/" + kSignature);
   if (text.find(kDigestStart) != std::string::npos && !is_released) {
     return fail(Errc::corrupt, formatted("its digest does not match, and {} exists", kSignature));
   }
@@ -81,8 +71,9 @@ Status adopt(Files& files, const std::string& directory, cib::Document edit,
       version == without_updates(last->document.version())) {
     edit.set_version({version.admin_epoch, version.epoch + 1, 0});
   }
+  const Result<std::string> checkpoint = next_generation_path(files, directory);
   if (Status kept =
-          files.replace(next_generation_path(files, directory), stored_text(*last), kMode);
+          checkpoint ? files.replace(*checkpoint, stored_text(*last), kMode) : checkpoint.error();
       !kept) {
     return kept;
   }
@@ -105,7 +96,7 @@ Result<Reconciled> reconcile_external_edit(Files& files, const std::string& dire
     return Reconciled{};
   }
   const std::optional<cib::Version> checkpoint = newest_checkpoint(files, directory);
-  const std::optional<Loaded> last = last_stored(files, directory, checkpoint);
+  const std::optional<Loaded> last = load_copy(files, directory, checkpoint);
   Result<cib::Document> edit = edit_in(files, directory, *text, last);
   if (edit) {
     // Without the copy, the newest checkpoint is the configuration before the overwritten one.

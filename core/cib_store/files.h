@@ -4,10 +4,12 @@
 
 #include <sys/types.h>
 
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "core/base/files.h"
+#include "core/cib_store/cib_store.h"
 
 namespace mainstay::cib_store {
 
@@ -25,7 +27,12 @@ inline constexpr const char* kSignature = "cib.xml.sig";
 inline constexpr const char* kUnsynced = "cib.xml.unsynced";
 
 bool has_valid_digest(std::string_view stored);
-std::string next_generation_path(Files& files, const std::string& directory);
+/// False if a read error leaves it unknown.
+bool is_absent(Files& files, const std::string& path);
+Result<std::string> next_generation_path(Files& files, const std::string& directory);
+/// None if kCopy is unusable or older than the newest checkpoint, as an earlier release leaves it.
+std::optional<Loaded> load_copy(Files& files, const std::string& directory,
+                                const std::optional<cib::Version>& checkpoint);
 
 /// Writes kCopy and kSignature, which are durable after the next sync_directory(). If that fails,
 /// an outdated copy is removed: kNewest is intact, and each start of the daemon tries again.

@@ -174,7 +174,8 @@ void add_configurations(const Invocation& invocation, Files& files) {
     files[kCib] = document ? without_secrets(*document) : document.error().context;
   }
   for (const cib_store::Generation& past :
-       cib_store::past_generations(system_files(), fs::path(RebootState::kCib).parent_path())) {
+       cib_store::past_generations(system_files(), fs::path(RebootState::kCib).parent_path())
+           .value_or({})) {
     const auto loaded = cib_store::load_generation(system_files(), past.path);
     files[formatted("checkpoints/{}.xml", past.number)] =
         loaded ? without_secrets(loaded->document) : loaded.error().context;

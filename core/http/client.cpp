@@ -46,6 +46,11 @@ Status send(Stream& stream, const Request& request, Deadline deadline) {
   return stream.write(join(lines, "\r\n") + "\r\n\r\n" + request.body, deadline);
 }
 
+Error error_of(const boost::beast::error_code& code) {
+  return fail(code == beast::error::body_limit ? Errc::limit_exceeded : Errc::unavailable,
+              code.message());
+}
+
 Result<Response> receive(Stream& stream, const Request& request, std::size_t max_body,
                          Deadline deadline) {
   beast::response_parser<beast::string_body> parser;
@@ -54,25 +59,22 @@ Result<Response> receive(Stream& stream, const Request& request, std::size_t max
   std::string unread;
   std::array<char, std::size_t{16} << 10U> piece{};
   boost::beast::error_code code = beast::error::need_more;
-  while (!parser.is_done()) {
+  for (bool at_end = false; !at_end && !parser.is_done();) {
     if (code == beast::error::need_more || unread.empty()) {
       const Result<std::size_t> count = stream.read(piece, deadline);
       if (!count || (*count == 0 && !parser.got_some())) {
         return count ? no_response() : count.error();
       }
       unread.append(piece.data(), *count);
-      if (*count == 0) {
-        parser.put_eof(code);
-        if (code) {
-          return fail(Errc::unavailable, code.message());
-        }
-        break;
-      }
+      at_end = *count == 0;
     }
-    unread.erase(0, parser.put(boost::asio::buffer(unread), code));
-    if (code && code != beast::error::need_more) {
-      return fail(code == beast::error::body_limit ? Errc::limit_exceeded : Errc::unavailable,
-                  code.message());
+    if (at_end) {
+      parser.put_eof(code);
+    } else {
+      unread.erase(0, parser.put(boost::asio::buffer(unread), code));
+    }
+    if (code && (at_end || code != beast::error::need_more)) {
+      return error_of(code);
     }
   }
   return Response{.status = parser.get().result_int(),

@@ -2,6 +2,8 @@
 // A TCP connection whose calls wait until a deadline at most.
 #pragma once
 
+#include <netdb.h>
+
 #include <chrono>
 #include <cstddef>
 #include <span>
@@ -11,8 +13,6 @@
 
 #include "core/base/result.h"
 #include "core/base/unique_fd.h"
-
-struct addrinfo;
 
 namespace mainstay::http {
 

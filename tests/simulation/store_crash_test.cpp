@@ -97,6 +97,17 @@ class StoreCrash : public testing::Test {
     return disk_.record([&] { open(disk_); });
   }
 
+  /// Runs `program` on copies of the disk, once for each of its reads, which then fails.
+  void for_each_failed_read(const std::function<void(Disk&)>& program) const {
+    for (int failing = 0, calls = 0; failing <= calls; ++failing) {
+      SCOPED_TRACE(failing);
+      calls = 0;
+      Disk disk(disk_);
+      disk.read_error = [&] { return calls++ == failing ? EIO : 0; };
+      program(disk);
+    }
+  }
+
   Disk disk_;
 };
 
@@ -143,6 +154,43 @@ TEST_F(StoreCrash, AWriteWithAFailedCallIsAcknowledgedOnlyIfItIsDurable) {
     outcomes.during.insert({4, 5});
     EXPECT_EQ(outcomes.during, (Epochs{4, 5}));
   }
+}
+
+TEST_F(StoreCrash, AWriteWithAFailedReadIsAcknowledgedOnlyIfItIsDurable) {
+  store_up_to(4);
+  for_each_failed_read([](Disk& disk) {
+    if (cib_store::write_generation(disk, kStore, configuration(5), 2)) {
+      for_each_power_cut(disk, [](Disk& rebooted) { ASSERT_EQ(open(rebooted), 5U); });
+    }
+  });
+}
+
+TEST_F(StoreCrash, AStartWithAFailedReadLoadsTheNewestConfiguration) {
+  for (const std::uint64_t epoch : {1U, 2U}) {
+    ASSERT_TRUE(store(epoch));
+    for_each_failed_read([epoch](Disk& disk) { EXPECT_EQ(open(disk), epoch); });
+  }
+}
+
+TEST_F(StoreCrash, AFailedReadDoesNotReleaseADamagedFile) {
+  store_up_to(4);
+  disk_.install(kStore + "/cib.xml", configuration(7) + "<!-- digest: 0 -->\n");
+  for_each_failed_read([](Disk& disk) { EXPECT_EQ(open(disk), 4U); });
+}
+
+TEST_F(StoreCrash, AFailedReadDoesNotReplaceAFileThatWasSetAside) {
+  const Result<std::string> first = cib_store::keep_aside(disk_, kStore, "first");
+  ASSERT_TRUE(first);
+  for_each_failed_read([&](Disk& disk) {
+    EXPECT_NE(cib_store::keep_aside(disk, kStore, "second").value_or(""), *first);
+  });
+}
+
+TEST_F(StoreCrash, ADamagedFileOnAFullDiskIsReplacedByItsCopy) {
+  store_up_to(4);
+  disk_.install(kStore + "/cib.xml", "<cib");
+  disk_.write_error = [] { return ENOSPC; };
+  EXPECT_EQ(open(disk_), 4U);
 }
 
 /// The daemon then has the new configuration, and reports that as stored.

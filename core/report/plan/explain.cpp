@@ -22,7 +22,6 @@ using model::Resource;
 using scheduler::at;
 using scheduler::Placement;
 using scheduler::ScoreReason;
-using Json = OrderedJson;
 
 std::string signed_score(int score) {
   return (score > 0 ? "+" : "") + score_text(score);
@@ -241,9 +240,9 @@ std::string explanation_text(const std::vector<Explanation>& explanations) {
 }
 
 std::string explanation_json(const std::vector<Explanation>& explanations) {
-  Json json = Json::array();
+  OrderedJson json = OrderedJson::array();
   for (const Explanation& one : explanations) {
-    Json nodes = Json::array();
+    OrderedJson nodes = OrderedJson::array();
     for (const NodeVerdict& node : one.nodes) {
       nodes.push_back({{"node", node.node},
                        {"allowed", node.allowed},
@@ -251,7 +250,7 @@ std::string explanation_json(const std::vector<Explanation>& explanations) {
                        {"condition", node.condition},
                        {"reasons", node.reasons}});
     }
-    Json causes = Json::array();
+    OrderedJson causes = OrderedJson::array();
     for (const CauseLink& link : one.causes) {
       causes.push_back(
           {{"resource", link.resource}, {"text", link.text}, {"failures", link.failures}});

@@ -13,7 +13,6 @@
 namespace mainstay::report {
 namespace {
 
-using Json = OrderedJson;
 using scheduler::at;
 
 }  // namespace
@@ -56,7 +55,7 @@ std::string graph_json(const model::ClusterState& before, const model::ClusterSt
                        const model::TransitionGraph& graph, const scheduler::PlacementTrace& trace,
                        bool with_scores) {
   const DecisionText words(before, state, trace);
-  Json decisions = Json::array();
+  OrderedJson decisions = OrderedJson::array();
   for (const model::Decision& decision : graph.decisions) {
     decisions.push_back({{"resource", decision.subject},
                          {"verb", verb_text(decision.verb)},
@@ -65,7 +64,7 @@ std::string graph_json(const model::ClusterState& before, const model::ClusterSt
                          {"blocked", decision.blocked},
                          {"text", words.sentence(decision)}});
   }
-  Json actions = Json::array();
+  OrderedJson actions = OrderedJson::array();
   for (const model::GraphAction& action : graph.actions) {
     actions.push_back({{"id", action.id},
                        {"task", action.task},
@@ -76,10 +75,10 @@ std::string graph_json(const model::ClusterState& before, const model::ClusterSt
                        {"reason", model::summary_text(action.reason)},
                        {"inputs", action.inputs}});
   }
-  Json json = {{"decisions", decisions}, {"actions", actions}, {"warnings", graph.warnings}};
+  OrderedJson json = {{"decisions", decisions}, {"actions", actions}, {"warnings", graph.warnings}};
   add_outline(json, outline_of(state, graph, words));
   if (with_scores) {
-    Json& scores = json["scores"] = Json::array();
+    OrderedJson& scores = json["scores"] = OrderedJson::array();
     for (const scheduler::ScoreLine& line : trace.lines) {
       scores.push_back({{"resource", state.resources[at(line.resource)].id},
                         {"node", line.node < 0 ? "" : state.nodes[at(line.node)].name},

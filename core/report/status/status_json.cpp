@@ -15,27 +15,25 @@
 namespace mainstay::report {
 namespace {
 
-using Json = OrderedJson;
-
-Json node_names(const model::ClusterState& state, const std::vector<int>& indices) {
-  Json names = Json::array();
+OrderedJson node_names(const model::ClusterState& state, const std::vector<int>& indices) {
+  OrderedJson names = OrderedJson::array();
   for (const int index : indices) {
     names.push_back(state.nodes[static_cast<std::size_t>(index)].name);
   }
   return names;
 }
 
-Json resource_json(const model::ClusterState& state, int index) {
+OrderedJson resource_json(const model::ClusterState& state, int index) {
   const model::Resource& resource = state.resources[static_cast<std::size_t>(index)];
-  Json json = {{"id", resource.id},
-               {"kind", variant_text(resource.variant)},
-               {"role", model::role_text(resource.role)},
-               {"nodes", node_names(state, resource.running_on)},
-               {"managed", resource.managed},
-               {"failed", resource.failed},
-               {"blocked", resource.blocked},
-               {"orphan", resource.removed},
-               {"maintenance", resource.maintenance}};
+  OrderedJson json = {{"id", resource.id},
+                      {"kind", variant_text(resource.variant)},
+                      {"role", model::role_text(resource.role)},
+                      {"nodes", node_names(state, resource.running_on)},
+                      {"managed", resource.managed},
+                      {"failed", resource.failed},
+                      {"blocked", resource.blocked},
+                      {"orphan", resource.removed},
+                      {"maintenance", resource.maintenance}};
   if (resource.variant == model::Variant::primitive) {
     json["agent"] = resource.agent.text();
     if (!resource.pending_task.empty()) {
@@ -47,7 +45,7 @@ Json resource_json(const model::ClusterState& state, int index) {
     json["target_role"] = target->second;
   }
   if (!resource.children.empty()) {
-    json["children"] = Json::array();
+    json["children"] = OrderedJson::array();
     for (const int child : resource.children) {
       json["children"].push_back(resource_json(state, child));
     }
@@ -55,13 +53,13 @@ Json resource_json(const model::ClusterState& state, int index) {
   return json;
 }
 
-Json node_json(const model::ClusterState& state, const model::NodeState& node,
-               const std::string& dc) {
-  Json fail_counts = Json::object();
+OrderedJson node_json(const model::ClusterState& state, const model::NodeState& node,
+                      const std::string& dc) {
+  OrderedJson fail_counts = OrderedJson::object();
   for (const auto& [key, count] : node.fail_counts) {
     fail_counts[key] = count;
   }
-  Json running = Json::array();
+  OrderedJson running = OrderedJson::array();
   for (const int index : node.running) {
     running.push_back(state.resources[static_cast<std::size_t>(index)].id);
   }
@@ -79,8 +77,9 @@ Json node_json(const model::ClusterState& state, const model::NodeState& node,
           {"fail_counts", fail_counts}};
 }
 
-Json failures_json(const model::ClusterState& state, const model::PrivateAttributes& reports) {
-  Json failures = Json::array();
+OrderedJson failures_json(const model::ClusterState& state,
+                          const model::PrivateAttributes& reports) {
+  OrderedJson failures = OrderedJson::array();
   for (const model::FailedOperation& failed : state.failed_operations) {
     failures.push_back({{"resource", state.resources[static_cast<std::size_t>(failed.resource)].id},
                         {"node", state.nodes[static_cast<std::size_t>(failed.node)].name},
@@ -98,8 +97,8 @@ Json failures_json(const model::ClusterState& state, const model::PrivateAttribu
 }
 
 /// Those under way first, then the newest.
-Json fencings_json(const ipc::ClusterStatus& cluster) {
-  Json fencings = Json::array();
+OrderedJson fencings_json(const ipc::ClusterStatus& cluster) {
+  OrderedJson fencings = OrderedJson::array();
   for (const fencing::Fencing& fencing : cluster.fencings) {
     fencings.push_back({{"node", fencing.target},
                         {"action", fencing.action},
@@ -121,7 +120,7 @@ Json fencings_json(const ipc::ClusterStatus& cluster) {
   return fencings;
 }
 
-Json verdict_json(const StatusView& view) {
+OrderedJson verdict_json(const StatusView& view) {
   const HealthSummary said = health_summary(view);
   return {{"state", state_text(said.state)},
           {"text", said.text},
@@ -129,8 +128,8 @@ Json verdict_json(const StatusView& view) {
           {"level", level_text(said.level)}};
 }
 
-Json warnings_json(const StatusView& view) {
-  Json warnings = Json::array();
+OrderedJson warnings_json(const StatusView& view) {
+  OrderedJson warnings = OrderedJson::array();
   for (const Advice& each : advice(view)) {
     warnings.push_back({{"text", each.text}, {"command", each.command}});
   }
@@ -140,34 +139,34 @@ Json warnings_json(const StatusView& view) {
 }  // namespace
 
 std::string status_json(const StatusView& view) {
-  Json json = {{"cluster",
-                {{"name", view.cluster_name},
-                 {"stack", view.cluster.membership},
-                 {"local_node", view.cluster.self.name},
-                 {"connected", view.cluster.connected},
-                 {"synced", view.cluster.synced},
-                 {"joining", view.is_joining()},
-                 {"dc", view.cluster.dc},
-                 {"version", view.cluster.daemon_version},
-                 {"quorate", view.cluster.view.quorate},
-                 {"ring_seq", view.cluster.view.ring_seq},
-                 {"idle", view.cluster.idle},
-                 {"stale", view.cluster.stale},
-                 {"cib_version", view.version},
-                 {"last_updated", cib_edit::local_time(view.now)},
-                 {"last_change", view.last_change.text()},
-                 {"fencing_enabled", view.state.options.fencing_enabled},
-                 {"maintenance_mode", view.state.options.maintenance_mode}}},
-               {"nodes", Json::array()},
-               {"resources", Json::array()},
-               {"failures", failures_json(view.state, view.cluster.private_attributes)},
-               {"fencings", fencings_json(view.cluster)},
-               {"in_flight", view.cluster.in_flight},
-               {"blocked", view.cluster.blocked},
-               {"notices", view.cluster.notices},
-               {"daemons", Json::array()},
-               {"verdict", verdict_json(view)},
-               {"warnings", warnings_json(view)}};
+  OrderedJson json = {{"cluster",
+                       {{"name", view.cluster_name},
+                        {"stack", view.cluster.membership},
+                        {"local_node", view.cluster.self.name},
+                        {"connected", view.cluster.connected},
+                        {"synced", view.cluster.synced},
+                        {"joining", view.is_joining()},
+                        {"dc", view.cluster.dc},
+                        {"version", view.cluster.daemon_version},
+                        {"quorate", view.cluster.view.quorate},
+                        {"ring_seq", view.cluster.view.ring_seq},
+                        {"idle", view.cluster.idle},
+                        {"stale", view.cluster.stale},
+                        {"cib_version", view.version},
+                        {"last_updated", cib_edit::local_time(view.now)},
+                        {"last_change", view.last_change.text()},
+                        {"fencing_enabled", view.state.options.fencing_enabled},
+                        {"maintenance_mode", view.state.options.maintenance_mode}}},
+                      {"nodes", OrderedJson::array()},
+                      {"resources", OrderedJson::array()},
+                      {"failures", failures_json(view.state, view.cluster.private_attributes)},
+                      {"fencings", fencings_json(view.cluster)},
+                      {"in_flight", view.cluster.in_flight},
+                      {"blocked", view.cluster.blocked},
+                      {"notices", view.cluster.notices},
+                      {"daemons", OrderedJson::array()},
+                      {"verdict", verdict_json(view)},
+                      {"warnings", warnings_json(view)}};
   for (const model::NodeState& node : view.state.nodes) {
     json["nodes"].push_back(node_json(view.state, node, view.cluster.dc));
   }

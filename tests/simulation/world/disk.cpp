@@ -165,6 +165,11 @@ Status Disk::call(const std::string& path, Step step) {
   return Done{};
 }
 
+Status Disk::try_reading(const std::string& path) const {
+  const int error = is_in_memory(path) ? 0 : read_error();
+  return error == 0 ? Status(Done{}) : fail_errno("cannot read " + path, error);
+}
+
 Status Disk::add_name(const std::string& path, bool is_directory) {
   if (!parent_of(path).empty() && state_->find(parent_of(path)) == nullptr) {
     return fail_errno("cannot create " + path, ENOENT);
@@ -186,6 +191,9 @@ Status Disk::write(const std::string& path, std::string_view text) {
 }
 
 Result<std::string> Disk::read(const std::string& path, std::size_t limit) {
+  if (const Status readable = try_reading(path); !readable) {
+    return readable.error();
+  }
   const State::Inode* inode = state_->find(path);
   if (inode == nullptr || inode->content == nullptr) {
     return fail_errno("cannot read " + path, inode == nullptr ? ENOENT : EISDIR);
@@ -198,12 +206,16 @@ Result<std::string> Disk::read(const std::string& path, std::size_t limit) {
 
 std::optional<FileStatus> Disk::status(const std::string& path) {
   if (const State::Inode* inode = state_->find(path)) {
-    return FileStatus{.modified = inode->modified};
+    return try_reading(path) ? std::optional(FileStatus{.modified = inode->modified})
+                             : std::nullopt;
   }
   return has_program(path) ? std::optional(FileStatus{.is_program = true}) : std::nullopt;
 }
 
 Result<std::vector<std::string>> Disk::list(const std::string& directory) {
+  if (const Status readable = try_reading(directory); !readable) {
+    return readable.error();
+  }
   if (state_->find(directory) == nullptr) {
     return fail_errno("cannot read " + directory, ENOENT);
   }

@@ -34,6 +34,8 @@ class Disk final : public Files {
 
   /// Called before each system call that writes to the disk. A result other than 0 is its errno.
   std::function<int()> write_error = [] { return 0; };
+  /// The same for each system call that reads.
+  std::function<int()> read_error = [] { return 0; };
   /// The programs of installed packages, which have no content here.
   std::function<bool(const std::string& path)> has_program = [](const auto&) { return false; };
   std::function<WallTime()> clock = [] { return WallTime(); };
@@ -61,6 +63,7 @@ class Disk final : public Files {
 
  private:
   Status call(const std::string& path, Step step);
+  Status try_reading(const std::string& path) const;
   Status add_name(const std::string& path, bool is_directory);
   Status write(const std::string& path, std::string_view text);
 

@@ -36,12 +36,10 @@ Node::Node(World& world, NodeId number)
   disk.install(store_path("cib.xml"), "");
   overwrite_store("");
   disk.clock = [this] { return clock().wall; };
-  disk.write_error = [this] {
-    if (suffers(Fault::disk_full)) {
-      return ENOSPC;
-    }
+  disk.read_error = [this] {
     return suffers(Fault::disk_error) && world_.random.percent(10) ? EIO : 0;
   };
+  disk.write_error = [this] { return suffers(Fault::disk_full) ? ENOSPC : disk.read_error(); };
   disk.has_program = [this](const std::string& path) {
     return path.starts_with("/usr/") &&
            !suffers(Fault::agent_missing, path.substr(path.rfind('/') + 1));
@@ -57,14 +55,14 @@ bool Node::is_store_damaged() const {
 }
 
 void Node::overwrite_store(std::string_view text) {
-  const auto faults = std::exchange(disk.write_error, [] { return 0; });
+  const auto faults = std::exchange(faults_, {});
   for (const std::string& file : disk.list(kStoreDirectory).value_or({})) {
     if (file.ends_with(".xml")) {
       text.empty() ? disk.remove(store_path(file)) : disk.install(store_path(file), text);
     }
   }
   MAINSTAY_CHECK(disk.sync_directory(kStoreDirectory));
-  disk.write_error = faults;
+  faults_ = faults;
 }
 
 void Node::damage_store() {

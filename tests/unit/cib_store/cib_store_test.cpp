@@ -65,6 +65,10 @@ class CibStore : public testing::Test {
   void overwrite(const std::string& name, const std::string& text) const {
     std::ofstream(path(name), std::ios::trunc) << text;
   }
+  void damage_with_copy(const std::string& text) const {
+    overwrite("cib.xml", text);
+    overwrite("cib-last.xml", text);
+  }
 
   std::string directory_;
 };
@@ -115,7 +119,7 @@ TEST_F(CibStore, FindsEveryTruncationAndSaysSo) {
   write(2);
   const std::string whole = content("cib.xml");
   for (std::size_t size = 0; size < whole.size(); ++size) {
-    overwrite("cib.xml", whole.substr(0, size));
+    damage_with_copy(whole.substr(0, size));
     const auto loaded = load_newest(system_files(), directory_);
     ASSERT_TRUE(loaded) << size;
     ASSERT_EQ(loaded->document.version().epoch, 1U) << size;
@@ -131,7 +135,7 @@ TEST_F(CibStore, FindsEveryChangedByte) {
   for (std::size_t at = 0; at < whole.size(); ++at) {
     std::string damaged = whole;
     damaged[at] = static_cast<char>(damaged[at] ^ 0x20);
-    overwrite("cib.xml", damaged);
+    damage_with_copy(damaged);
     const auto loaded = load_newest(system_files(), directory_);
     ASSERT_TRUE(loaded) << at;
     ASSERT_EQ(loaded->document.version().epoch, 1U) << at;
@@ -140,7 +144,7 @@ TEST_F(CibStore, FindsEveryChangedByte) {
 
 TEST_F(CibStore, RefusesWhenNothingIsGood) {
   write(1);
-  overwrite("cib.xml", "<cib");
+  damage_with_copy("<cib");
   const auto loaded = load_newest(system_files(), directory_);
   ASSERT_FALSE(loaded);
   EXPECT_EQ(loaded.error().code, Errc::corrupt);
@@ -199,7 +203,7 @@ TEST_F(CibStore, NeverLoadsWhatWasPutAside) {
   ASSERT_TRUE(aside);
   EXPECT_TRUE(fs::exists(*aside));
   write(5);
-  overwrite("cib.xml", "");
+  damage_with_copy("");
   EXPECT_FALSE(load_newest(system_files(), directory_));
 }
 
@@ -224,7 +228,7 @@ TEST_F(CibStore, IsLockedAsLongAsAWriterLives) {
 
 TEST_F(CibStore, KeepsACopyOfDamagedFiles) {
   write(1);
-  overwrite("cib.xml", "<cib");
+  damage_with_copy("<cib");
   ASSERT_FALSE(load_newest(system_files(), directory_));
   EXPECT_EQ(copy_damaged(system_files(), directory_).value_or(""), path("damaged"));
   write(2);
@@ -277,7 +281,7 @@ TEST_F(ExternalEdit, IsNewerThanTheStoredOneWhichBecomesACheckpoint) {
     EXPECT_EQ(loaded.document.version().epoch, 8U);
     EXPECT_EQ(loaded.accepted, kAccepted);
     EXPECT_EQ(
-        load_generation(system_files(), past_generations(system_files(), directory_).front().path)
+        load_generation(system_files(), past_generations(system_files(), directory_)->front().path)
             ->document.version()
             .epoch,
         7U);
