@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Applies a seeded sample of mutants to a copy of the sources, and reports how many the tests detect.
 
-All mutants are compiled at once. Each runs the tests that reach it, the quickest first, until one fails. Exits with 1 if less than
-the goal is detected."""
+All mutants are compiled at once. Each runs the tests that reach it until one fails: the unit tests, and then the quickest.
+Exits with 1 if less than the goal is detected."""
 import argparse
 import concurrent.futures
 import contextlib
@@ -88,7 +88,7 @@ def main() -> None:
     reasons = dict(line.split(" ", 1) for line in SURVIVORS.read_text().splitlines() if line and not line.startswith("#"))
     detected = 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        baselines = sorted(pool.map(baseline_of, tests), key=lambda baseline: baseline.seconds)
+        baselines = sorted(pool.map(baseline_of, tests), key=lambda baseline: (baseline.test.name not in suite.WHOLE, baseline.seconds))
         for number, detector in zip(chosen, pool.map(lambda number: detector_of(number, baselines, options.budget), chosen)):
             mutant = sample[number]
             detected += detector is not None

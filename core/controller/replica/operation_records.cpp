@@ -2,6 +2,7 @@
 #include "core/controller/replica/operation_records.h"
 
 #include "core/cib/evidence.h"
+#include "core/cib/query.h"
 #include "core/cib/unfinished.h"
 #include "core/model/operation_codes.h"
 

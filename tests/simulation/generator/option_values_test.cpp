@@ -24,6 +24,14 @@ TEST(OptionValues, AnOptionIsLeftOutOnlyForAStatedReason) {
   }
 }
 
+TEST(Settings, EachGeneratedOneIsKnownAndAMisspelledOneIsRefused) {
+  for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+    const Result<Scenario> parsed = parse_scenario(to_text(generate(seed)));
+    ASSERT_TRUE(parsed) << parsed.error().context;
+  }
+  EXPECT_FALSE(parse_scenario("seed=1 node=3"));
+}
+
 TEST(OptionValues, EveryLimitHasAnOptionAReasonAndValidValues) {
   for (const OptionLimit& limit : option_limits()) {
     const cib::Option* option = cib::find_option(limit.owner, limit.name);

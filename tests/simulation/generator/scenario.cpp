@@ -16,6 +16,15 @@ constexpr std::string_view kNodePrefix = "node";
 constexpr std::string_view kSetupPrefix = "setup ";
 constexpr const char* kTriggerNode = "there";
 
+constexpr std::string_view kSettings =
+    "action-time agents allow-migrate batch-limit bundle check-time clone clone-notify cold "
+    "colocation compact dampen deletable device-time dynamic-list early-attributes "
+    "failure-timeout fence-delay fence-reaction fencing group guest host-name monitor-tolerance "
+    "no-quorum-policy node1-votes nodes old-from old-level on-fail pairs plan-time prefer "
+    "priority-fencing-delay promotable quorum random-fence-delay reconnect reloadable remotes "
+    "rule services silent-monitors slow-rings start-delay stickiness stonith-action timeout "
+    "unconfigured unfenceable-remotes unkillable waive watched";
+
 std::uint64_t to_number(std::string_view text) {
   std::uint64_t value = 0;
   std::from_chars(text.data(), text.data() + text.size(), value);
@@ -143,6 +152,11 @@ std::string to_text(const Scenario& scenario) {
   return text;
 }
 
+bool is_setting(std::string_view name) {
+  static const Args names = split(kSettings);
+  return std::ranges::find(names, name) != names.end();
+}
+
 Result<Scenario> parse_scenario(std::string_view text) {
   Scenario scenario;
   while (!text.empty()) {
@@ -157,6 +171,11 @@ Result<Scenario> parse_scenario(std::string_view text) {
       }
       scenario.settings = *settings;
       scenario.seed = to_number(scenario.settings.extract("seed").mapped());
+      for (const auto& [name, value] : scenario.settings) {
+        if (!is_setting(name)) {
+          return fail(Errc::invalid_input, formatted("'{}' is not a setting", name));
+        }
+      }
     } else if (line.starts_with(kSetupPrefix)) {
       scenario.setup.push_back(split(line.substr(kSetupPrefix.size())));
     } else if (const std::optional<Step> step = parse_step(split(line))) {

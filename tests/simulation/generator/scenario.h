@@ -67,6 +67,7 @@ Args split(std::string_view line);
 std::string replaced(std::string text, std::string_view from, std::string_view to);
 std::string to_text(const Step& step);
 std::string to_text(const Scenario& scenario);
+bool is_setting(std::string_view name);
 Result<Scenario> parse_scenario(std::string_view text);
 
 }  // namespace mainstay::simulation

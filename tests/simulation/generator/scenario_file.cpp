@@ -28,10 +28,12 @@ void add_variants(const ScenarioText& scenario, std::vector<ScenarioText>& all) 
   }
   std::string_view values = choice;
   const std::string name(take_until(values, '='));
+  const bool is_variable =
+      !is_setting(name) && name != "seed" && scenario.text.find("$" + name) != std::string::npos;
   while (!values.empty()) {
     const std::string value(take_until(values, '|'));
-    const std::string chosen =
-        replaced(scenario.text, choice, choice.substr(0, name.size() + 1) + value);
+    const std::string chosen = replaced(
+        scenario.text, choice, is_variable ? "" : choice.substr(0, name.size() + 1) + value);
     add_variants({scenario.line, replaced(chosen, "$" + name, value)}, all);
   }
 }

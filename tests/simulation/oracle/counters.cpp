@@ -42,6 +42,17 @@ void Counters::on_effect(const std::string& node, const controller::Effect& effe
     on_activity();
   } else if (const auto* note = std::get_if<controller::Note>(&effect)) {
     add(formatted("log:{}:{}", note->event, node));
+    for (const auto& [name, value] : note->fields) {
+      add(formatted("field:{}:{}:{}={}", note->event, node, name, value));
+    }
+  } else if (const auto* happened = std::get_if<controller::Happened>(&effect)) {
+    if (const auto* attribute = std::get_if<model::AttributeEvent>(&happened->event)) {
+      add(formatted("attribute-alert:{}:{}", attribute->name, node));
+    }
+  } else if (const auto* audited = std::get_if<controller::ValuesChanged>(&effect)) {
+    for (const cib::ValueChange& change : audited->changes) {
+      add(formatted("audit:{}:{}", change.name, node));
+    }
   } else if (std::holds_alternative<controller::ComputePlan>(effect)) {
     add("background-plan:" + node);
   } else if (const auto* run = std::get_if<controller::RunAction>(&effect)) {

@@ -166,6 +166,7 @@ void Daemon::answer(std::uint64_t id, ipc::Reply reply) {
 // systemd
 
 void Daemon::notify(const std::string& assignments) {
+  world_.counters.add("systemd:" + machine_.name + ":" + assignments);
   if (assignments == "WATCHDOG=1") {
     last_sign_of_life_ = world_.loop.now();
   } else if (assignments == "STOPPING=1") {

@@ -85,6 +85,9 @@ AgentRun run_fence_agent(World& world, Node& node, const model::ActionRequest& r
   if (has_target) {
     world.counters.add(
         formatted("{}:{}:{}:{}", action, request.meta.at(agent::kTargetMeta), device, node.name));
+    for (const auto& [name, value] : request.meta) {
+      world.counters.add(formatted("fence-meta:{}:{}={}", action, name, value));
+    }
   }
   if (action == "status") {
     return query_power(world, node, request);

@@ -22,6 +22,8 @@ class WatchdogDevice final : public os::WatchdogDevice {
   bool disarm() override;
   Error reset_machine() override;
 
+  bool is_armed() const { return deadline_.has_value(); }
+
  private:
   void restart_countdown();
 

@@ -13,12 +13,17 @@ namespace {
 /// A normal run needs less than a tenth of this.
 constexpr std::uint64_t kMaxCallbacks = 1'000'000;
 
-const World* traced_world = nullptr;  // NOLINT(*-avoid-non-const-global-variables): log() is global
+World* logging_world = nullptr;  // NOLINT(*-avoid-non-const-global-variables): log() is global
 
-void trace_log_line(std::string_view message, const LogFields& fields) {
-  if (traced_world != nullptr && message != "history") {
-    traced_world->trace("{}: {} {}", traced_world->running_node->name, message,
-                        render_fields(fields));
+void take_log_line(std::string_view message, const LogFields& fields) {
+  if (logging_world == nullptr || logging_world->running_node == nullptr) {
+    return;
+  }
+  const std::string& node = logging_world->running_node->name;
+  if (message == "history") {
+    logging_world->counters.add("history-line:" + node);
+  } else if (logging_world->options.trace) {
+    logging_world->trace("{}: {} {}", node, message, render_fields(fields));
   }
 }
 
@@ -31,8 +36,8 @@ World::World(const Scenario& to_run, const RunOptions& run_options)
       corosync(*this),
       administrator(*this),
       oracle(*this) {
-  traced_world = options.trace ? this : nullptr;
-  redirect_log(trace_log_line);
+  logging_world = this;
+  redirect_log(take_log_line);
   const Result<std::string> cib = after_commands(initial_cib(scenario), scenario.setup);
   if (!cib) {
     oracle.report("simulation", cib.error().context);
@@ -52,7 +57,7 @@ World::World(const Scenario& to_run, const RunOptions& run_options)
 
 /// A daemon's end affects the other parts.
 World::~World() {
-  traced_world = nullptr;
+  logging_world = nullptr;
   for (Node* machine : machines) {
     machine->daemon.reset();
   }

@@ -39,11 +39,15 @@ class SoleMember : public ::testing::Test {
   }
 
   void handle(const Event& event) {
-    for (const Effect& effect : node_.handle(event, {})) {
+    for (const Effect& effect : node_.handle(event, now_)) {
       if (const auto* sent = std::get_if<Broadcast>(&effect)) {
         in_transit_.push_back(sent->payload);
       } else if (const auto* run = std::get_if<RunAction>(&effect)) {
         begun_.push_back(run->request.action);
+      } else if (const auto* armed = std::get_if<ArmTimer>(&effect)) {
+        timers_[armed->timer] = armed->due;
+      } else if (const auto* cancelled = std::get_if<CancelTimer>(&effect)) {
+        timers_.erase(cancelled->timer);
       }
     }
     Invariants invariants;
@@ -60,6 +64,21 @@ class SoleMember : public ::testing::Test {
     }
   }
 
+  void advance(Duration time) {
+    now_.steady += time;
+    for (const auto& [timer, due] : std::map(timers_)) {
+      if (due <= now_.steady && timers_.erase(timer) > 0) {
+        handle(TimerFired{timer});
+      }
+    }
+    deliver_all();
+  }
+  bool cib_has(const std::string& text) const {
+    return node_.cib().text().find(text) != std::string::npos;
+  }
+
+  Now now_;
+  std::map<std::uint64_t, TimePoint> timers_;
   /// The scheduler returns `graph_`, whatever the CIB is.
   model::TransitionGraph graph_;
   int plans_ = 0;
@@ -82,6 +101,26 @@ TEST_F(SoleMember, AnActionOnANonMemberBlocksItsSuccessors) {
   }
   ASSERT_GT(plans_, 0);
   EXPECT_THAT(begun_, ElementsAre());
+}
+
+TEST_F(SoleMember, AnActionWithoutAResultFailsWellAfterItsTimeout) {
+  graph_.actions = {action_on("node1", "start")};
+  graph_.actions[0].timeout = std::chrono::seconds(20);
+  deliver_all();
+  ASSERT_THAT(begun_, ElementsAre("start"));
+  graph_.actions.clear();
+  advance(std::chrono::seconds(20));
+  EXPECT_FALSE(cib_has("no answer"));
+  advance(std::chrono::minutes(5));
+  EXPECT_TRUE(cib_has("no answer"));
+}
+
+TEST_F(SoleMember, ATransitionKeyEndsWithAUuid) {
+  graph_.actions = {action_on("node1", "start")};
+  deliver_all();
+  EXPECT_THAT(node_.cib().text(),
+              ::testing::ContainsRegex(
+                  R"(transition-key="[0-9:]+:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")"));
 }
 
 TEST_F(SoleMember, AStartFollowsTheCancellationOfAReplacedTransition) {

@@ -17,6 +17,12 @@ int remarks(Latency& latency, Remark wanted, int runs, Duration took) {
   return made;
 }
 
+TEST(Latency, ARunWithoutATimeoutIsNotNearIt) {
+  Latency latency;
+  remarks(latency, Remark::none, 1000, Duration{1});
+  EXPECT_NE(latency.add(Duration{1}, Duration{0}), Remark::near_timeout);
+}
+
 TEST(Latency, SteadyRunsAreNotRemarkedOn) {
   Latency latency;
   EXPECT_EQ(remarks(latency, Remark::none, 1'000, Duration{3'000}), 1'000);

@@ -55,16 +55,71 @@ TEST(Replica, KnowsNoKeysBesideAnEarlierRelease) {
   EXPECT_FALSE(replica.apply(creation("A", "key"), {}));  // as that one does
 }
 
+OrderedAction action_of_node1(const std::string& task) {
+  OrderedAction action;
+  action.key = "1:1:0:dc";
+  action.node = "node1";
+  action.resource = "A";
+  action.task = task;
+  action.agent = {"ocf", "p", "T"};
+  action.own_parameters.emplace();
+  return action;
+}
+
+TEST(Replica, KeepsTheFullHistoryOnlyWhileEveryMemberCan) {
+  const OrderedAction start = action_of_node1("start");
+  EXPECT_TRUE(record_of(start, kLevel).complete);
+  EXPECT_FALSE(record_of(start, 0).complete);
+  Replica replica = at_level(kLevel);
+  replica.apply(RunActions{{start}}, {});
+  EXPECT_TRUE(replica.in_flight().at(start.key).own_parameters);
+  replica.admit({{2, {"node2", "session"}}}, {1, 2}, 0, {});
+  EXPECT_FALSE(replica.in_flight().at(start.key).own_parameters);
+}
+
+TEST(Replica, ALostCancellationIsNoFailure) {
+  Replica replica = at_level(kLevel);
+  const OrderedAction cancel = action_of_node1("cancel");
+  replica.apply(RunActions{{cancel}}, {});
+  replica.apply(OperationLost{cancel.key}, {});
+  EXPECT_TRUE(replica.in_flight().empty());
+  EXPECT_EQ(replica.document().text().find("no answer"), std::string::npos);
+}
+
+TEST(Replica, AShutdownAndTheEndOfAPowerOnOutdateThePlan) {
+  Replica replica{cib::Document()};
+  RestartRecord restart;
+  restart.power_ons.push_back({"id", "node2", "session", "reboot", "client", "node1", {}, {}});
+  replica.admit({{1, {"node1", "session"}}}, {1}, kLevel, {}, {{1, restart}});
+  std::uint64_t before = replica.position();
+  replica.apply_shutdown(1, {});
+  EXPECT_GT(replica.position(), before);
+  before = replica.position();
+  ASSERT_TRUE(replica.apply(PowerOnEnded{"id", ""}, {}));
+  EXPECT_GT(replica.position(), before);
+}
+
+TEST(Replica, RequestsFabricFencingOfASuspectThatIsNotKnownToBeCutOff) {
+  const test::Cib cib{
+      .epoch = 1,
+      .nodes = test::nodes(3),
+      .resources = {
+          test::primitive("disk", "stonith:fence_scsi").meta({{"provides", "unfencing"}})}};
+  Replica replica(cib.document());
+  replica.admit({{1, {"node1", "s"}}, {2, {"node2", "s"}}, {3, {"node3", "s"}}}, {1, 2, 3}, kLevel,
+                {});
+  const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}, {3, "node3"}};
+  ASSERT_TRUE(replica.apply(Facts{1, true, nodes, nodes}, {}));
+  replica.learn_of_fencings({"node2"}, {"node2", "node3"});
+  EXPECT_FALSE(replica.attributes().value("node2", "terminate"));
+  EXPECT_EQ(replica.attributes().value("node3", "terminate"), "true");
+}
+
 // Members of different releases compare digests of the replica, which include these two texts.
 TEST(Replica, RecordsALostOperationWithTheTextOfEarlierReleases) {
   Replica replica = at_level(kLevel);
   ASSERT_TRUE(replica.apply(creation("A", ""), {}));
-  OrderedAction start;
-  start.key = "1:1:0:dc";
-  start.node = "node1";
-  start.resource = "A";
-  start.task = "start";
-  start.agent = {"ocf", "p", "T"};
+  const OrderedAction start = action_of_node1("start");
   replica.apply(RunActions{{start}}, {});
   replica.apply(OperationLost{start.key}, {});
   EXPECT_NE(replica.document().text().find(R"(exit-reason="no answer from node1")"),

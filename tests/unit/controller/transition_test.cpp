@@ -60,6 +60,36 @@ TEST(Transition, HandsOutWhatIsReadyAndOnlyThat) {
   EXPECT_TRUE(transition.ended());
 }
 
+TEST(Transition, CanHandOutAllButStartsAndPromotions) {
+  Transition transition({.actions = {graph_action(1, "start", "A"), graph_action(2, "promote", "B"),
+                                     graph_action(3, "stop", "C")},
+                         .decisions = {},
+                         .warnings = {},
+                         .recheck_at = {}},
+                        {});
+  const auto taken = transition.take_ready(
+      Room(9, 9, {}), [](const GraphAction& action) { return action.resource; },
+      Transition::Only::no_starts);
+  ASSERT_EQ(taken.size(), 1U);
+  EXPECT_EQ(taken[0].key, "C");
+}
+
+TEST(Transition, AGuestCountsAsFencedOnlyAfterTheProbes) {
+  GraphAction fencing = graph_action(2, "stonith", "");
+  fencing.kind = ActionKind::pseudo;
+  fencing.node = "guest";
+  fencing.meta["stonith_action"] = "off";
+  Transition transition(
+      {.actions = {graph_action(1, "monitor", "VM"), fencing, graph_action(3, "start", "A", {2})},
+       .decisions = {},
+       .warnings = {},
+       .recheck_at = {}},
+      {});
+  EXPECT_THAT(take(transition), ElementsAre(HasSubstr("VM")));
+  transition.finish("1", true);
+  EXPECT_THAT(take(transition), ElementsAre("start A on node1"));
+}
+
 TEST(Transition, AFailureHoldsBackWhatWaitsForIt) {
   Transition transition(
       {.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B", {1})},

@@ -26,6 +26,11 @@ RunFrame sample() {
   return frame;
 }
 
+TEST(HostProtocol, ShortensALongReason) {
+  const auto bytes = encode(EndedFrame{.reason = std::string(kMaxReason + 1, 'x')});
+  EXPECT_EQ(std::get<EndedFrame>(*decode(*bytes)).reason.size(), kMaxReason);
+}
+
 TEST(HostProtocol, BringsBackWhatWasEncoded) {
   const std::vector<Frame> frames = {
       sample(),

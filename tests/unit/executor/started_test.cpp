@@ -50,6 +50,37 @@ class Started : public testing::Test {
   const Values new_{{"ip", "192.168.56.20"}, {"nic", "eth1"}};
 };
 
+TEST_F(Started, AProbeThatFindsNothingRemovesTheEntry) {
+  StartedResources started(mainstay::system_files(), "");
+  perform(started, action("start", old_));
+  perform(started, action("monitor", old_), mainstay::model::kOcfNotRunning);
+  EXPECT_TRUE(started.entries().empty());
+}
+
+TEST_F(Started, OnlyTheMetaAttributesOfTheCloneAreKept) {
+  StartedResources started(mainstay::system_files(), "");
+  ActionRequest start = action("start", old_);
+  start.meta = {{"clone-max", "2"}, {"timeout", "1"}};
+  perform(started, start);
+  EXPECT_EQ(started.entries().at("VIP").meta, (Values{{"clone-max", "2"}}));
+}
+
+/// The daemon of another release must find and replace the same file.
+TEST_F(Started, AFileIsNamedAfterItsResource) {
+  StartedResources started(mainstay::system_files(), directory());
+  perform(started, action("start", old_, ".azAZ09-_:./"));
+  EXPECT_EQ(std::filesystem::directory_iterator(directory())->path().stem(), "%2EazAZ09-_:.%2F");
+}
+
+TEST_F(Started, AtTheLimitOnlyKnownResourcesCanStart) {
+  StartedResources started(mainstay::system_files(), "");
+  for (std::size_t number = 0; number < StartedResources::kMaxCount; ++number) {
+    ASSERT_TRUE(started.begins(action("start", {}, std::to_string(number))));
+  }
+  EXPECT_FALSE(started.begins(action("start", {}, "new")));
+  EXPECT_TRUE(started.begins(action("start", new_, "0")));
+}
+
 TEST_F(Started, EverythingUntilTheNextStartConcernsWhatWasStarted) {
   StartedResources started(mainstay::system_files(), "");
   perform(started, action("start", old_));

@@ -288,6 +288,18 @@ TEST(Formats, Snapshots) {
   recording.compare_with("snapshots");
 }
 
+TEST(Formats, ASnapshotWithAnUnknownStateOfARemoteNodeIsRefused) {
+  Json snapshot = Json::from_cbor(busy_replica(kLevel).encode());
+  std::vector<std::string> paths;
+  collect_keys(snapshot, "", paths);
+  const auto state =
+      std::ranges::find_if(paths, [](const auto& path) { return path.ends_with("/state"); });
+  ASSERT_NE(state, paths.end());
+  snapshot[Json::json_pointer(*state)] = std::variant_size_v<RemoteState>;
+  const std::vector<std::uint8_t> bytes = Json::to_cbor(snapshot);
+  EXPECT_FALSE(Replica::decode({bytes.begin(), bytes.end()}));
+}
+
 TEST(Formats, Links) {
   Recording recording(Recording::Syntax::binary, round_trip(link::from_frame, link::to_frame));
   for (const link::Message& message : complete<link::Message>(
