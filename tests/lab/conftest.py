@@ -32,6 +32,7 @@ def pytest_addoption(parser):
     add("--runs", type=int, default=15, help="generated_parity: number of runs (default: 15)")
     add("--fault", action="append", help="storage: only this fault; may be repeated")
     add("--load-minutes", type=int, default=10, help="fast_failover: duration of the load (default: 10)")
+    add("--power-cuts", type=int, default=30, help="power_cuts: their number (default: 30)")
     add("--gtest-filter", default="Nfs*:Fuse*", help="nfs: the cases of component_parity to run")
 
 
