@@ -48,6 +48,8 @@ class SoleMember : public ::testing::Test {
         timers_[armed->timer] = armed->due;
       } else if (const auto* cancelled = std::get_if<CancelTimer>(&effect)) {
         timers_.erase(cancelled->timer);
+      } else if (std::holds_alternative<ListStarted>(effect)) {
+        ++listings_;
       }
     }
     Invariants invariants;
@@ -78,6 +80,7 @@ class SoleMember : public ::testing::Test {
   }
 
   Now now_;
+  int listings_ = 0;
   std::map<std::uint64_t, TimePoint> timers_;
   /// The scheduler returns `graph_`, whatever the CIB is.
   model::TransitionGraph graph_;
@@ -113,6 +116,24 @@ TEST_F(SoleMember, AnActionWithoutAResultFailsWellAfterItsTimeout) {
   EXPECT_FALSE(cib_has("no answer"));
   advance(std::chrono::minutes(5));
   EXPECT_TRUE(cib_has("no answer"));
+}
+
+/// The deleted resource may run here without a history.
+TEST_F(SoleMember, OnlyADeletionInABusyClusterListsTheStartedResources) {
+  graph_.actions = {action_on("node1", "start")};
+  deliver_all();
+  const auto listings_after = [this](const cib::Edit& edit) {
+    listings_ = 0;
+    handle(ChangeCib{.request = 1, .change = {edit}, .origin = {}});
+    deliver_all();
+    return listings_;
+  };
+  EXPECT_EQ(
+      listings_after({.path = "/cib/configuration/resources", .xml = test::primitive("B").xml()}),
+      0);
+  EXPECT_EQ(listings_after({.kind = cib::Edit::Kind::remove_all,
+                            .path = "/cib/configuration/resources/primitive[@id='B']"}),
+            1);
 }
 
 TEST_F(SoleMember, ATransitionKeyEndsWithAUuid) {

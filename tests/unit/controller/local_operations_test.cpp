@@ -58,6 +58,15 @@ struct Monitored {
   }
 };
 
+TEST(LocalOperations, AStopCancelsTheTimerOfTheMonitor) {
+  Monitored monitored;
+  const auto effects = monitored.local.order(ordered("stop", "A", Duration{0}), monitored.now);
+  EXPECT_TRUE(std::ranges::any_of(effects, [&](const Effect& effect) {
+    const auto* cancel = std::get_if<CancelTimer>(&effect);
+    return cancel != nullptr && cancel->timer == monitored.timer;
+  }));
+}
+
 TEST(LocalOperations, TellsOnlyChangedResultsOfAMonitor) {
   Monitored monitored;
   EXPECT_FALSE(monitored.again(0));

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "core/controller/remote/remote_policy.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay::controller {
@@ -75,6 +76,19 @@ TEST(Replica, KeepsTheFullHistoryOnlyWhileEveryMemberCan) {
   EXPECT_TRUE(replica.in_flight().at(start.key).own_parameters);
   replica.admit({{2, {"node2", "session"}}}, {1, 2}, 0, {});
   EXPECT_FALSE(replica.in_flight().at(start.key).own_parameters);
+}
+
+TEST(Replica, AReportedResultKeepsItsAgentButNotItsTask) {
+  Replica replica = at_level(kLevel);
+  replica.apply(RunActions{{action_of_node1("stop")}}, {});
+  OperationResult result;
+  result.action = action_of_node1("start");
+  result.action.agent.type = "Former";
+  const std::string report = encode(Envelope{"session", {}, result});
+  const auto checked = std::get<OperationResult>(checked_report(replica, "node1", report).value());
+  EXPECT_EQ(checked.action.task, "stop");
+  EXPECT_EQ(checked.action.agent.type, "Former");
+  EXPECT_FALSE(checked_report(replica, "node2", report));
 }
 
 TEST(Replica, ALostCancellationIsNoFailure) {
