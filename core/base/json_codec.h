@@ -238,7 +238,8 @@ class JsonCodec {
 
   template <class Sequence>
   void sequence(Sequence& values) {
-    using Value = Sequence::value_type;
+    // NOLINTNEXTLINE(readability-redundant-typename): clang 14 requires it
+    using Value = typename Sequence::value_type;
     if (!is_reading()) {
       *out_ = Json::array();
       for (const Value& value : values) {
