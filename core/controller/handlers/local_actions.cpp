@@ -43,7 +43,7 @@ void LocalActions::run(const OrderedAction& action) {
   }
 }
 
-/// The DC plans anew, and orders what is still wanted.
+/// The DC computes a new transition, which repeats the action if it is still required.
 void LocalActions::refuse(const OrderedAction& action) {
   OperationResult refused;
   refused.action = action;

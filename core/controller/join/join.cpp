@@ -67,7 +67,7 @@ void Join::change_view(const model::View& view) {
   const bool same_members =
       remaining.size() == node_.view().members.size() && remaining.size() == view.members.size();
   auto* cluster = parts_.place.in<InCluster>();
-  // This host may have stood still while others went on. Then corosync may say that they stayed.
+  // If this host has stalled and missed a ring, corosync may report the others as unchanged.
   const bool after_gap = view.ring_seq > node_.view().ring_seq + kNextRing;
   if (cluster != nullptr) {
     parts_.authority.review(view, after_gap);
@@ -94,7 +94,7 @@ void Join::change_view(const model::View& view) {
     return;
   }
   parts_.transport.restart();
-  // Whose mainstayd is back, if only to hang, is waited for anew.
+  // The timeout restarts for a member whose mainstayd has returned, even if that then hangs.
   for (const std::uint32_t id : ids_of(node_.view().members)) {
     if (!contains(remaining, id)) {
       parts_.dc.daemon_returned(id);
@@ -291,8 +291,8 @@ void Join::receive_offer(std::uint32_t from, const Offer& offer) {
   if (offer.ballot > ballot_) {
     begin_round(offer.ballot);
   } else if (node_.is<InCluster>() && round() == nullptr) {
-    // Somebody does not know what we agreed on: he was silent then, or corosync did not tell that
-    // he went and came.
+    // A member lacks the agreed state: it did not answer in that round, or corosync did not report
+    // that it left and rejoined.
     begin_round(ballot_ + 1);
   } else {
     offer_when_met();
