@@ -54,4 +54,9 @@ Result<std::string> read_file(const std::string& path, std::size_t most) {
   }
 }
 
+bool is_read_error(const Error& error) {
+  return error.code.category() == std::generic_category() &&
+         error.code != std::errc::no_such_file_or_directory;
+}
+
 }  // namespace mainstay

@@ -14,4 +14,8 @@ namespace mainstay {
 /// name the path. Blocks.
 Result<std::string> read_file(const std::string& path, std::size_t most);
 
+/// True for an error of the operating system other than ENOENT. The file may then exist, so the
+/// caller must not treat it as missing.
+bool is_read_error(const Error& error);
+
 }  // namespace mainstay

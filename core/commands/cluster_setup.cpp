@@ -447,11 +447,15 @@ int add_node(const Invocation& invocation) {
   if (!key) {
     return print_error(key.error());
   }
+  const auto secret = cluster_secret_here();
+  if (!secret && is_read_error(secret.error())) {
+    return print_error(secret.error());
+  }
   if (!are_free({name}, invocation.force, Way::automatic)) {
     return kFailed;
   }
   std::vector<HostFile> files = {key_file(std::move(*key))};
-  if (const auto secret = cluster_secret_here()) {
+  if (secret) {
     files.push_back(*secret);
   }
   Afterwards then = afterwards(invocation);

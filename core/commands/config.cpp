@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 
 #include "core/base/clock.h"
 #include "core/base/format.h"
@@ -58,17 +59,46 @@ Result<std::string> cib_text(const Invocation& invocation) {
   return stored ? Result<std::string>(stored->text()) : snapshot.error();
 }
 
+/// The results of reading the files of a backup, by their names in the archive.
+using Reads = std::map<std::string, Result<std::string>>;
+
 /// Files of secrets are small, and each has its digest beside it.
-void add_secrets(Files& files) {
+void read_secrets(Reads& reads) {
   constexpr std::size_t kMaxSize = 4'096;
   const fs::path directory = executor::ScriptPlaces{}.secrets_directory();
   std::error_code failure;
-  for (const auto& entry : fs::recursive_directory_iterator(directory, failure)) {
-    auto text = entry.is_regular_file() ? read_file(entry.path(), kMaxSize) : Error{};
-    if (text) {
-      files[kSecrets + fs::relative(entry.path(), directory).string()] = std::move(*text);
+  for (fs::recursive_directory_iterator entry(directory, failure), end; !failure && entry != end;
+       entry.increment(failure)) {
+    std::error_code unknown;  // The read then reports the cause.
+    if (entry->is_regular_file(unknown) || unknown) {
+      reads.emplace(kSecrets + entry->path().lexically_relative(directory).string(),
+                    read_file(entry->path(), kMaxSize));
     }
   }
+  if (failure) {
+    reads.emplace(kSecrets, fail_errno("cannot list " + directory.string(), failure.value()));
+  }
+}
+
+/// Adds the files that this node has. Users other than root get an archive without the keys.
+Status add_node_files(Files& files) {
+  const auto secret = cluster_secret_here();
+  Reads reads = {
+      {kCorosyncConf, corosync_conf_here()},
+      {kAuthkey, read_file(corosync_conf::kAuthkeyPath, corosync_conf::kMaxCorosyncConf)},
+      {kRemoteSecret, secret ? Result<std::string>(secret->content) : secret.error()}};
+  read_secrets(reads);
+  for (auto& [name, content] : reads) {
+    if (content) {
+      files[name] = std::move(*content);
+    } else if (content.error().code == std::errc::permission_denied ||
+               content.error().code == Errc::limit_exceeded) {
+      print_warning("the backup is incomplete: " + content.error().context);
+    } else if (is_read_error(content.error())) {
+      return within("cannot create the backup", content.error());
+    }
+  }
+  return Done{};
 }
 
 int backup(const Invocation& invocation) {
@@ -84,17 +114,8 @@ int backup(const Invocation& invocation) {
     return print_error(cib.error());
   }
   Files files{{kVersion, "1"}, {kCib, std::move(*cib)}};
-  if (auto conf = corosync_conf_here()) {
-    files[kCorosyncConf] = std::move(*conf);
-  }
-  if (auto key = read_file(corosync_conf::kAuthkeyPath, corosync_conf::kMaxCorosyncConf)) {
-    files[kAuthkey] = std::move(*key);
-  }
-  if (const auto secret = cluster_secret_here()) {
-    files[kRemoteSecret] = secret->content;
-  }
-  add_secrets(files);
-  const auto archive = pack(files);
+  const Status added = add_node_files(files);
+  const auto archive = added ? pack(files) : added.error();
   if (!archive) {
     return print_error(archive.error());
   }

@@ -112,7 +112,7 @@ bool is_this_host(const std::string& node) {
 
 Result<std::string> corosync_conf_here() {
   auto text = read_file(RebootState::kCorosyncConf, corosync_conf::kMaxCorosyncConf);
-  if (!text) {
+  if (!text && !is_read_error(text.error())) {
     return fail(Errc::not_found, "cluster is not configured on this node: " + text.error().context);
   }
   return text;
@@ -169,6 +169,9 @@ Strings names_of(const corosync_conf::CorosyncConf& conf) {
 
 Strings hosts_of_cluster() {
   const auto conf = configured_cluster();
+  if (!conf && is_read_error(conf.error())) {
+    print_warning(conf.error().context + ". The command applies only to this node");
+  }
   const bool is_alone = !conf || conf->nodes.empty() || corosync_conf::is_packaged_example(*conf);
   return is_alone ? Strings{host_name()} : names_of(*conf);
 }

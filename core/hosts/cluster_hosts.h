@@ -15,7 +15,8 @@ namespace mainstay::cli {
 /// Whether a node's name, or the address that stands for one, is this host's.
 bool is_this_host(const std::string& node);
 
-/// /etc/corosync/corosync.conf. Errors: there is none; configured_cluster(): it makes no sense.
+/// /etc/corosync/corosync.conf. Errors: Errc::not_found; a read error. configured_cluster() also
+/// fails if the file is invalid.
 Result<std::string> corosync_conf_here();
 Result<corosync_conf::CorosyncConf> configured_cluster();
 Result<corosync_conf::ConfSection> corosync_sections_here();
@@ -28,7 +29,7 @@ int write_other_conf(const Invocation& invocation, const corosync_conf::ConfSect
 HostFile corosync_conf_file(std::string text);
 HostFile corosync_conf_file(const corosync_conf::ConfSection& conf);
 Strings names_of(const corosync_conf::CorosyncConf& conf);
-/// Those that corosync.conf names; a host without a cluster is alone.
+/// The nodes in corosync.conf, or this host alone. Prints a warning after a read error.
 Strings hosts_of_cluster();
 
 /// The same; with --skip-offline without those that do not answer, which are told.

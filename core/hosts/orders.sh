@@ -176,8 +176,7 @@ enable_sbd() {
   shift
   names=$(printf '%s\n' "$@" | cut -d= -f1 | paste -sd'|')
   {
-    grep -vE "^($names)=" "$SBD_FILE" 2>/dev/null
-    printf '%s\n' "$@"
+    { [ ! -e "$SBD_FILE" ] || grep -vE "^($names)=" "$SBD_FILE" || [ $? -eq 1 ]; } && printf '%s\n' "$@"
   } >"$SBD_FILE.new" && replace_durably "$SBD_FILE.new" "$SBD_FILE" && systemctl enable --quiet sbd
 }
 
@@ -275,7 +274,7 @@ shift
 # shellcheck disable=SC2016 # the quoted programs are awk's
 case $verb in
   write-file) write_file "$@" ;;
-  show-conf) cat /etc/corosync/corosync.conf 2>/dev/null || true ;;
+  show-conf) [ ! -e /etc/corosync/corosync.conf ] || cat /etc/corosync/corosync.conf ;;
   resolve) getent ahosts -- "$1" | awk '!seen[$1]++ { print $1 }' ;;
   start | enable | disable) for_services "$verb" ;;
   await-start) timeout "$1" sh -c 'until mainstay node attribute >/dev/null 2>&1; do sleep 0.3; done' ;;

@@ -7,6 +7,7 @@
 
 #include "core/api/transport/known_hosts.h"
 #include "core/base/format.h"
+#include "core/base/read_file.h"
 #include "core/base/saved_state.h"
 #include "core/client/planned.h"
 #include "core/client/remote_session.h"
@@ -84,7 +85,7 @@ Status send_secret(const Invocation& invocation, const Strings& hosts, const Hos
 }
 
 /// Waits for the secret that a concurrent command is distributing.
-std::optional<HostFile> await_secret() {
+Result<HostFile> await_secret() {
   do_here(NodeCommand{"await-secret"});
   return cluster_secret_here();
 }
@@ -96,10 +97,14 @@ Result<HostFile> new_cluster_secret() {
   return secret ? cluster_file(kClusterSecretLabel, std::move(*secret)) : secret.error();
 }
 
-std::optional<HostFile> cluster_secret_here() {
+Result<HostFile> cluster_secret_here() {
   const auto key = remote_key::read(remote_key::kSecretFile);
-  return key && key->node.empty() ? std::optional(*cluster_file(kClusterSecretLabel, key->bytes))
-                                  : std::nullopt;
+  if (key && key->node.empty()) {
+    return cluster_file(kClusterSecretLabel, key->bytes);
+  }
+  return !key && is_read_error(key.error())
+             ? key.error()
+             : fail(Errc::not_found, "this node has no secret for remote nodes");
 }
 
 bool may_change_hosts(const Invocation& invocation) {
@@ -108,8 +113,8 @@ bool may_change_hosts(const Invocation& invocation) {
 }
 
 Status share_cluster_secret(const Invocation& invocation, bool replaces) {
-  if (const auto own = cluster_secret_here()) {
-    return send_secret(invocation, hosts_for(invocation), *own, replaces);
+  if (const auto own = cluster_secret_here(); own || is_read_error(own.error())) {
+    return own ? send_secret(invocation, hosts_for(invocation), *own, replaces) : own.error();
   }
   if (::access(RebootState::kRemoteKey, F_OK) == 0) {
     return fail(
@@ -118,9 +123,11 @@ Status share_cluster_secret(const Invocation& invocation, bool replaces) {
   }
   const Strings hosts = hosts_for(invocation);
   const Result<HostFile> created = new_cluster_secret();
-  const Status sent = created ? send_secret(invocation, hosts, *created, false) : created.error();
-  const auto arrived =
-      !sent && sent.error().code == Errc::already_exists ? await_secret() : std::nullopt;
+  Status sent = created ? send_secret(invocation, hosts, *created, false) : created.error();
+  if (sent || sent.error().code != Errc::already_exists) {
+    return sent;
+  }
+  const auto arrived = await_secret();
   return arrived ? send_secret(invocation, hosts, *arrived, false) : sent;
 }
 

@@ -3,7 +3,6 @@
 // guest nodes. The functions print their progress.
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "core/cib_edit/remote_nodes.h"
@@ -21,8 +20,8 @@ inline constexpr const char* kFirstNodeKeyLabel = "new remote node key";
 
 /// Errors: the kernel provides no random numbers.
 Result<HostFile> new_cluster_secret();
-/// Nothing if this host has no secret, or the user cannot read it.
-std::optional<HostFile> cluster_secret_here();
+/// Errors: Errc::not_found if this host has no secret; a read error.
+Result<HostFile> cluster_secret_here();
 
 /// False with -f, in a dry run, through the REST API, and for users other than root.
 bool may_change_hosts(const Invocation& invocation);

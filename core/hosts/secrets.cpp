@@ -51,13 +51,19 @@ Procedure write_secret(const std::string& resource, const std::string& parameter
 
 Result<std::string> read_secret(const std::string& resource, const std::string& parameter) {
   const std::string path = path_of(resource, parameter);
-  const auto value = read_file(path, kMaxSize);
+  auto value = read_file(path, kMaxSize);
+  if (!value && is_read_error(value.error())) {
+    return value;
+  }
   if (!value || value->empty()) {
     return fail(Errc::not_found, "no secret is stored on this node for parameter " + parameter +
                                      " of resource " + resource);
   }
   std::string secret = without_line_end(*value);
   const auto digest = read_file(path + kDigestEnding, kMaxSize);
+  if (!digest && is_read_error(digest.error())) {
+    return digest.error();
+  }
   if (!digest || without_line_end(*digest) != cib::md5_hex(secret)) {
     return fail(Errc::corrupt,
                 path + " does not match its checksum (.sign file). Set the secret again");

@@ -19,7 +19,7 @@ inline constexpr const char* kSecretMark = "lrm://";
 Procedure write_secret(const std::string& resource, const std::string& parameter,
                        const std::string& value);
 
-/// What this host has. Errors: not_found; corrupt where it is not what was written.
+/// The secret on this host. Errors: not_found; corrupt if its checksum differs; a read error.
 Result<std::string> read_secret(const std::string& resource, const std::string& parameter);
 
 /// Replaces the placeholders in a copy of the CIB with this host's secrets, for display. Prints a

@@ -48,13 +48,15 @@ add_test(NAME component_remote_daemon
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/remote_daemon_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_durable_writes
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/durable_writes_test.py ${CMAKE_BINARY_DIR})
+add_test(NAME component_read_errors
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/read_errors_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME night_config_examples
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR} Examples)
 set_tests_properties(night_config_examples PROPERTIES LABELS night TIMEOUT 600 SKIP_RETURN_CODE 77)
 set_tests_properties(component_manual component_log_reference component_message_reference
   component_agent_reference PROPERTIES LABELS component)
 set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
-  component_tutorial component_api_reference component_config_file component_durable_writes
+  component_tutorial component_api_reference component_config_file component_durable_writes component_read_errors
   PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
 
 # The agents on the real kernel and the real systemd. They load the plugins as the agent host does.
