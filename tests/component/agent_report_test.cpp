@@ -84,6 +84,19 @@ TEST_F(AgentReports, AreLimitedInNumber) {
   EXPECT_EQ(outputs().size(), executor::ReportPublisher::kMaxReports);
 }
 
+TEST_F(AgentReports, TheProgressOfAnActionEndsWithIt) {
+  const auto has_progress = [this] {
+    return !model::reports_of(attributes_, "node", model::AgentReport::Kind::progress).empty();
+  };
+  model::ActionRequest wanted = request("ocf:test:Reporting", "r", "start");
+  wanted.parameters["gate"] = directory_ + "/gate";
+  submit(wanted);
+  run_until(has_progress);
+  std::ofstream(directory_ + "/gate") << "";
+  run_until([this] { return !outputs().empty(); });
+  EXPECT_FALSE(has_progress());
+}
+
 TEST_F(AgentReports, ACancelledMonitorEndsEarlyAndHasNoResult) {
   model::ActionRequest monitor = request("ocf:test:Reporting", "r", "monitor");
   monitor.interval = Duration(10'000);

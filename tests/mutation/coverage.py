@@ -27,10 +27,10 @@ def measure(scenarios: int) -> Any:
     run("cmake", "--build", str(BUILD), "-j", str(os.cpu_count()), "--target", *suite.TARGETS)
     profiles = BUILD / "profiles"
     shutil.rmtree(profiles, ignore_errors=True)
-    environment = os.environ | {"LLVM_PROFILE_FILE": f"{profiles}/%m.profraw"}
+    os.environ["LLVM_PROFILE_FILE"] = f"{profiles}/%m.profraw"
 
     def passes(test: suite.Test) -> bool:
-        return subprocess.run(test.command, env=environment, capture_output=True).returncode == 0
+        return subprocess.run(test.command, capture_output=True).returncode == 0
 
     tests = suite.tests(BUILD, scenarios)
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// When a host uses corosync, and what corosync and systemd print about it.
+// When a host uses corosync, and what corosync prints about it.
 #include "core/node/cluster_engine.h"
 
 #include <gtest/gtest.h>
@@ -8,8 +8,6 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-
-#include "core/node/restart_query.h"
 
 namespace mainstay::node {
 namespace {
@@ -71,17 +69,6 @@ TEST(TimeUntilMissed, IsTokenAndConsensusOfTheRunningCorosync) {
             Duration{17'600});
   EXPECT_EQ(time_until_missed("Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n"),
             Duration{6'600});
-}
-
-TEST(ServiceJobs, TellARestartFromAStop) {
-  EXPECT_TRUE(comes_back_at_once("812 mainstayd.service restart running\n"));
-  EXPECT_TRUE(
-      comes_back_at_once("9 apache2.service stop waiting\n12 mainstayd.service restart running"));
-  EXPECT_FALSE(comes_back_at_once("812 mainstayd.service stop running\n"));
-  EXPECT_FALSE(comes_back_at_once("12 apache2.service restart running\n"));
-  EXPECT_FALSE(comes_back_at_once("No jobs running.\n"));
-  EXPECT_FALSE(comes_back_at_once(
-      "1 corosync.service restart waiting\n2 mainstayd.service restart running\n"));
 }
 
 }  // namespace

@@ -50,6 +50,8 @@ class SoleMember : public ::testing::Test {
         timers_.erase(cancelled->timer);
       } else if (std::holds_alternative<ListStarted>(effect)) {
         ++listings_;
+      } else if (const auto* saved = std::get_if<SaveRestartRecord>(&effect)) {
+        restart_record_ = saved->record;
       }
     }
     Invariants invariants;
@@ -81,6 +83,7 @@ class SoleMember : public ::testing::Test {
 
   Now now_;
   int listings_ = 0;
+  std::string restart_record_;
   std::map<std::uint64_t, TimePoint> timers_;
   /// The scheduler returns `graph_`, whatever the CIB is.
   model::TransitionGraph graph_;
@@ -134,6 +137,17 @@ TEST_F(SoleMember, OnlyADeletionInABusyClusterListsTheStartedResources) {
   EXPECT_EQ(listings_after({.kind = cib::Edit::Kind::remove_all,
                             .path = "/cib/configuration/resources/primitive[@id='B']"}),
             1);
+}
+
+/// Only the fail counts of such a node may be saved with a delay.
+TEST_F(SoleMember, ANodeWithManyAttributesSavesEachOneImmediately) {
+  deliver_all();
+  for (int count = 1; count <= 210; ++count) {
+    const std::string name = "attribute" + std::to_string(count);
+    handle(AttributeSet{{.name = name, .value = "1"}});
+    deliver_all();
+    ASSERT_TRUE(decode_restart_record(restart_record_).attributes.contains(name)) << name;
+  }
 }
 
 TEST_F(SoleMember, ATransitionKeyEndsWithAUuid) {

@@ -318,6 +318,18 @@ TEST_F(Planning, AnAbsentNodeDelaysNoNewResource) {
   EXPECT_THAT(cib::absent_nodes(replica_.document()), IsEmpty());
 }
 
+TEST_F(Planning, AnUnwantedPromotionRestartsNoDependent) {
+  start({promotable({{"interleave", "true"}}), test::primitive("Web")},
+        {test::order("after", "Db-clone", "Web"), test::colocation("with", "Web", "Db-clone"),
+         on("Web", "node1")});
+  set("node1", "master-Db", "100");
+  ASSERT_THAT(plan(), ElementsAre("promote Db on node1"));
+  set("node2", "master-Db", "1000");
+  EXPECT_THAT(plan(), IsEmpty());
+  EXPECT_THAT(settle(),
+              ElementsAre("promote Db on node1", "demote Db on node1", "promote Db on node2"));
+}
+
 TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
   auto document = test::Cib{
       .epoch = 1,

@@ -113,6 +113,32 @@ TEST(Replica, AShutdownAndTheEndOfAPowerOnOutdateThePlan) {
   EXPECT_GT(replica.position(), before);
 }
 
+TEST(Replica, MarksTheTargetOfAForgottenMigrationOnlyIfItCanBeProbed) {
+  for (const bool is_member : {true, false}) {
+    Replica replica(
+        test::Cib{.epoch = 1, .nodes = test::nodes(3), .resources = {test::primitive("A")}}
+            .document());
+    replica.admit({{1, {"node1", "s"}}, {2, {"node2", "s"}}, {3, {"node3", "s"}}}, {1, 2, 3},
+                  kLevel, {});
+    const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}, {3, "node3"}};
+    ASSERT_TRUE(replica.apply(Facts{1, true, nodes, nodes}, {}));
+    OperationResult result;
+    result.action = action_of_node1("migrate_to");
+    result.action.meta = {{"migrate_source", "node1"}, {"migrate_target", "node2"}};
+    OperationResult stop;
+    stop.action = action_of_node1("stop");
+    stop.action.node = "node2";
+    for (const OperationResult& each : {result, stop}) {
+      replica.apply(RunActions{{each.action}}, {});
+      replica.apply(each, {});
+    }
+    replica.depart(is_member ? std::vector{1U} : std::vector{1U, 2U});
+    ASSERT_TRUE(
+        replica.apply(FenceEnded{"", {.target = "node1", .action = "off", .succeeded = true}}, {}));
+    EXPECT_EQ(replica.document().text().find("mainstay-unprobed") != std::string::npos, is_member);
+  }
+}
+
 TEST(Replica, RequestsFabricFencingOfASuspectThatIsNotKnownToBeCutOff) {
   const test::Cib cib{
       .epoch = 1,
