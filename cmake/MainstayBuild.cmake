@@ -22,7 +22,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 # What is linked many times a day is linked fast, where there is such a linker.
 find_program(MAINSTAY_LLD ld.lld)
-if(MAINSTAY_LLD AND NOT CMAKE_BUILD_TYPE STREQUAL "Release")
+if(MAINSTAY_LLD AND (MAINSTAY_DEMO OR NOT CMAKE_BUILD_TYPE STREQUAL "Release"))
   add_link_options(-fuse-ld=lld)
 endif()
 if(MAINSTAY_WERROR)

@@ -18,11 +18,11 @@ enum class ArpOperation : std::uint16_t { request = 1, reply = 2 };
 /// By which `ip` is announced to be at `mac`.
 std::vector<std::uint8_t> encode_gratuitous_arp(ArpOperation operation, const IpAddress& ip,
                                                 const std::vector<std::uint8_t>& mac);
-/// "Who has `ip`?", by somebody who has no address himself.
+/// "Who has `ip`?", from a sender without an address.
 std::vector<std::uint8_t> encode_arp_probe(const IpAddress& ip,
                                            const std::vector<std::uint8_t>& mac);
 
-/// What every packet says of its sender, whatever else it asks or answers.
+/// The sender's addresses, which both requests and replies have.
 struct ArpSender {
   IpAddress ip = {};
   std::string mac = {};  ///< "02:00:00:00:00:09"

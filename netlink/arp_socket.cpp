@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// See arp_socket.h. No thread reads the socket: whoever asks or looks for an answer reads for all.
-// A question is asked with the queue empty, so its answer finds room however busy the link is.
+// See arp_socket.h. No thread reads the socket: each caller reads for all listeners. A request is
+// sent with the queue empty, so its reply fits even on a busy link.
 #include "netlink/arp_socket.h"
 
 #include <arpa/inet.h>
@@ -19,7 +19,7 @@
 namespace mainstay::netlink {
 namespace {
 
-/// More than the queue holds: neighbours that talk without end keep nobody here.
+/// More than the queue holds. Endless traffic from neighbours must not block the caller.
 constexpr int kMaxPackets = 4096;
 
 sockaddr* as_generic(sockaddr_ll& address) {
@@ -110,7 +110,7 @@ Result<std::unique_ptr<ArpSocket::Listener>> ArpSocket::listen(const Link& link,
   if (const Status hears = heard_.empty() ? begin_hearing(fd_) : Status(Done{}); !hears) {
     return hears.error();
   }
-  receive();  // what was said before is not for him
+  receive();  // Earlier packets are not for this listener.
   return std::make_unique<Listener>(shared_from_this(),
                                     heard_.emplace(std::pair(link.index, ip), Senders()));
 }

@@ -25,13 +25,13 @@ class ArpSocket : public std::enable_shared_from_this<ArpSocket> {
  public:
   /// Hardware addresses: "02:00:00:00:00:09".
   using Senders = std::set<std::string>;
-  /// Kept for one listener; further ones are not heard.
+  /// For one listener. Further senders are ignored.
   static constexpr std::size_t kMaxSenders = 64;
   class Listener;
 
   /// To all neighbours of the link. Does not wait.
   Status broadcast(const Link& link, std::span<const std::uint8_t> packet);
-  /// Hears from now on, as long as it lives, who speaks as `ip` on the link.
+  /// While the listener exists, it records the senders that use `ip` on the link.
   Result<std::unique_ptr<Listener>> listen(const Link& link, const IpAddress& ip);
 
  private:
@@ -53,9 +53,9 @@ class ArpSocket::Listener {
   Listener& operator=(const Listener&) = delete;
   ~Listener();
 
-  /// Who has spoken since the last call. Does not wait.
+  /// The senders since the last call. Does not wait.
   Senders take();
-  /// Readable when somebody has spoken, unless another listener's take() comes first.
+  /// Readable when a packet has arrived, unless another listener's take() comes first.
   int descriptor() const { return socket_->fd_.get(); }
 
  private:

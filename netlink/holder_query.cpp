@@ -20,7 +20,7 @@ std::optional<std::string> unknown_among(std::set<std::string> answered) {
     return std::nullopt;
   }
   if (auto socket = RouteSocket::open()) {
-    // What the kernel does not call ours counts as another's.
+    // An address that the kernel does not list as local belongs to another machine.
     (void)socket->ask(encode_link_dump(), "cannot list the network interfaces",
                       [&](const nlmsghdr& header) {
                         if (const auto link = decode_link(header)) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who else has an address? Asked of all neighbours of a link, by ARP or by neighbour discovery.
-// Needs CAP_NET_RAW.
+// Detects other holders of an address on a link, by ARP or by neighbour discovery. Needs
+// CAP_NET_RAW.
 #pragma once
 
 #include <chrono>
@@ -22,11 +22,13 @@ class HolderQuery {
  public:
   using Clock = std::chrono::steady_clock;
 
-  /// Asks, and does not wait. A link without neighbours (loopback, tunnel) has nobody to answer.
+  /// Sends the query, and does not wait. A link without neighbours (loopback, tunnel) gets no
+  /// reply.
   static Result<HolderQuery> begin(ArpSocket& arp, const Link& link, const IpAddress& ip);
 
-  /// The hardware address ("02:00:00:00:00:09") of another machine that says it has the address.
-  /// Waits until `until`, asking again every second; where that is over, tells who has answered.
+  /// The hardware address ("02:00:00:00:00:09") of another machine that claims the address. Waits
+  /// until `until`, and repeats the query every second. After that time, only returns the replies
+  /// so far.
   std::optional<std::string> answer(Clock::time_point until);
 
  private:

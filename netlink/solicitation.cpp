@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kHeader = 8;
 constexpr std::size_t kTarget = 16;
 
-/// ff02::1:ffXX:XXXX: whoever has an address that ends so listens there.
+/// ff02::1:ffXX:XXXX: each holder of an address with that ending listens there.
 in6_addr solicited_node(const IpAddress& ip) {
   in6_addr group{};
   constexpr std::array<std::uint8_t, 13> kPrefix{0xff, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0xff};
@@ -91,7 +91,7 @@ Status send_solicitation(const UniqueFd& socket, const Link& link, const IpAddre
 }
 
 std::set<std::string> take_advertisers(const UniqueFd& socket, const IpAddress& ip) {
-  constexpr int kMaxPackets = 4096;  // neighbours that talk without end keep nobody here
+  constexpr int kMaxPackets = 4096;  // Endless traffic must not block the caller.
   std::set<std::string> all;
   for (int packets = 0; packets < kMaxPackets; ++packets) {
     std::array<std::uint8_t, 256> packet{};

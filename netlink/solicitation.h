@@ -18,10 +18,10 @@ namespace mainstay::netlink {
 
 std::vector<std::uint8_t> encode_solicitation(const IpAddress& ip,
                                               const std::vector<std::uint8_t>& mac);
-/// The hardware address of whoever advertises that he has `ip`.
+/// The hardware address of the machine that advertises `ip`.
 std::optional<std::string> advertised_by(std::span<const std::uint8_t> packet, const IpAddress& ip);
 
-/// A socket that hears the advertisements of one link.
+/// A socket that receives the advertisements of one link.
 Result<UniqueFd> listen_to_advertisements(const Link& link);
 /// Answers come to the same socket.
 Status send_solicitation(const UniqueFd& socket, const Link& link, const IpAddress& ip);

@@ -55,8 +55,8 @@ bool lists_target(const std::string& output, const agent::AgentCall& call) {
   return false;
 }
 
-/// Whether a device that was asked can fence the target; none: it has not answered. A plug that is
-/// off is one that it knows.
+/// Whether a queried device can fence the target. None if it did not respond. A plug that is off
+/// also belongs to the device.
 std::optional<agent::ActionResult> answer_of(const agent::AgentCall& call,
                                              const std::string& action, const ProcessResult& end) {
   constexpr int kOff = 2;
@@ -95,7 +95,8 @@ class FenceLines {
 
   void take(std::string_view line) {
     std::string clean = without_secrets(std::string(line));
-    constexpr std::string_view kError = "ERROR: ";  // what follows the first is how to get help
+    // After the first, the lines only refer to the help.
+    constexpr std::string_view kError = "ERROR: ";
     if (const std::size_t at = clean.find(kError); at != std::string::npos && reason_.empty()) {
       reason_ = clean.substr(at + kError.size(), kMaxFenceReason);
     }
@@ -136,7 +137,7 @@ ProcessRequest process_for(const std::string& path, std::string options, millise
   ProcessRequest process = script_request();
   process.arguments = {path};
   process.environment = inheritable_environment();
-  // Says that somebody else watches the time: the agent's own limits would end it sooner.
+  // Makes the agent leave the timeout to its caller. Its own limits would end it sooner.
   process.environment->emplace_back("PCMK_service=pacemaker-fenced");
   process.input = std::move(options);
   process.timeout = timeout;
@@ -267,8 +268,8 @@ ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInf
     if (auto answer = answer_of(call, agent::fence_action(call, info), *end)) {
       return {false, std::move(*answer)};
     }
-    // Whoever ended it does not want it. As Pacemaker: what has taken most of the time will not do
-    // better in the rest.
+    // A terminated action is not retried. As in Pacemaker, neither is one that has used most of its
+    // time.
     const auto rest = std::chrono::duration_cast<milliseconds>(deadline - Clock::now());
     if (end->signal != 0 || left <= 1 || rest - kPause < call.timeout * 3 / 10) {
       lines.tell(log);

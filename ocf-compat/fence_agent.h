@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Fence agents as Debian and others ship them: options on stdin, never on a command line, where
-// everybody could read a password.
+// Fence agents as Debian and others ship them. Options go to stdin, never on a command line, where
+// every user could read a password.
 #pragma once
 
 #include <chrono>
@@ -23,16 +23,15 @@ Result<agent::AgentInfo> describe_fence_agent(const Installation& installation,
                                               const std::string& type,
                                               std::chrono::milliseconds timeout = kMetadataTimeout);
 
-/// What the agent reads for one action: its own parameters, without those of the cluster, the
-/// target and last, since the last counts, the action. An agent that knows no reboot is told to
-/// switch off. Errors: a value that would be read as two lines.
+/// The agent's input for one action: its own parameters without those of the cluster, the target,
+/// and the action. The action is last, because the last value counts. An agent without a reboot
+/// action gets "off". Errors: a value that would be read as two lines.
 Result<std::string> fence_options(const agent::AgentCall& call, const agent::AgentInfo& info);
 
-/// Runs off, on, reboot, list, status or monitor; "start" is a monitor. `meta` says what to fence:
-/// fence_target, and fence_port for what the device calls it; list and status succeed if the device
-/// knows it. core/agent/fence_call.h decides the action.
-/// A failure is tried again as often as
-/// pcmk_ACTION_retries says, in the time that is left. Threading: any thread.
+/// Runs off, on, reboot, list, status or monitor; "start" is a monitor. `meta` has the target:
+/// fence_target, and fence_port for the device's name for it. list and status succeed if the device
+/// has that target. core/agent/fence_call.h decides the action. A failure is retried as
+/// pcmk_ACTION_retries specifies, in the time that is left. Threading: any thread.
 ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInfo& info,
                              const Installation& installation,
                              const std::function<void(int)>& on_group, const agent::LogSink& log);

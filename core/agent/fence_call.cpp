@@ -58,7 +58,7 @@ bool is_of_cluster(std::string_view name) {
          name == "provides" || name == "stonith-timeout" || name == "crm_feature_set";
 }
 
-/// The parameter that tells the agent whom to fence; empty: nodename does.
+/// The parameter that names the target for the agent. Empty: the agent uses nodename.
 std::string target_parameter(const AgentCall& call, const AgentInfo& info) {
   const std::string reported = value_of(call.parameters, "pcmk_host_argument");
   if (!reported.empty()) {
@@ -188,7 +188,7 @@ std::optional<ActionResult> result_without_agent(const AgentCall& call, const Ag
   return std::nullopt;
 }
 
-/// Without kExpectsOffMeta the question is only whether the device knows the target.
+/// Without kExpectsOffMeta, the only question is whether the device can fence the target.
 ActionResult result_of_status(const AgentCall& call, bool is_off) {
   return is_off || !call.meta.contains(kExpectsOffMeta)
              ? ActionResult::ok()

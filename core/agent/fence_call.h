@@ -29,8 +29,8 @@ std::vector<std::pair<std::string, std::string>> fence_parameters(const AgentCal
 /// The value of pcmk_ACTION_retries, which includes the first try. Nothing if it is not set.
 std::optional<int> configured_tries(const AgentCall& call, const AgentInfo& info);
 
-/// Whether a device without pcmk_host_list and pcmk_host_map can tell which nodes it fences. False
-/// for an agent that cannot list and always controls the same machine, such as a BMC.
+/// Whether a device without pcmk_host_list and pcmk_host_map can report which nodes it fences.
+/// False for an agent that cannot list and always controls the same machine, such as a BMC.
 bool can_find_targets(const std::map<std::string, std::string>& parameters, const AgentInfo& info);
 
 /// The result of a call for which the agent must not run; nothing if it must. The code is

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The meta values by which the cluster tells an agent host what a fence action is for.
+// The meta values that describe the purpose of a fence action to an agent host.
 #pragma once
 
 namespace mainstay::agent {

@@ -52,15 +52,14 @@ conformance::Step step_for(const model::ClusterState& state, const model::Resour
   step.meta = {meta.begin(), meta.end()};
   step.meta["on_node"] = host_name();
   if (resource.agent.standard == "stonith") {
-    step.meta[agent::kTargetMeta] = host_name();  // agents want to be told some plug
+    step.meta[agent::kTargetMeta] = host_name();  // Agents require some plug.
   }
   return step;
 }
 
-/// The action as the cluster would ask it of this resource; nothing: it has no such resource.
-std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib::Document& cib,
-                                                                       const std::string& id,
-                                                                       const std::string& action) {
+/// The action as the cluster would request it for this resource. None if the resource is missing.
+std::optional<std::pair<model::AgentName, conformance::Step>> validation_step(
+    const cib::Document& cib, const std::string& id, const std::string& action) {
   const auto state = scheduler::read_cluster_state(cib.root(), local_now());
   if (!state) {
     return std::nullopt;
@@ -114,10 +113,10 @@ Result<conformance::Answer> ask(const Invocation& invocation, const model::Agent
   return answer;
 }
 
-/// Nothing where the agent has none, or was not asked.
+/// None if the agent found no problem, or was not run.
 Result<std::optional<Complaint>> problem_of(const Invocation& invocation, const cib::Document& cib,
                                             const std::string& id, bool fresh, bool scripts) {
-  const auto command_args = question(cib, id, "validate-all");
+  const auto command_args = validation_step(cib, id, "validate-all");
   const bool fences = command_args && command_args->first.standard == "stonith";
   if (!command_args || (command_args->first.standard != "ocf" && !(fences && scripts))) {
     return std::optional<Complaint>();
@@ -214,7 +213,7 @@ Strings device_errors(const Invocation& invocation, const cib::Document& cib) {
   const auto state = scheduler::read_cluster_state(cib.root(), local_now());
   for (const std::string& id : state ? forecast::untried_devices(*state) : Strings()) {
     const auto problem = problem_of(invocation, cib, id, false, true);
-    if (problem && *problem) {  // where the agent is not installed it cannot be asked
+    if (problem && *problem) {  // An agent that is not installed cannot run.
       lines.push_back("the agent of fence device " + id +
                       " rejects its parameters: " + (*problem)->text);
     }
@@ -248,7 +247,7 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action,
                                      AgentOutput output) {
-  const auto command_args = question(cib, id, action);
+  const auto command_args = validation_step(cib, id, action);
   return command_args
              ? ask(invocation, command_args->first, command_args->second, false, true, output)
              : Result<conformance::Answer>(

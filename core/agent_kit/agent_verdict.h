@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What an agent itself says of parameters before they are configured: its validate-all, in a
-// process of its own on this host.
+// Validates parameters before they are configured: runs the agent's validate-all in a separate
+// process on this host.
 #pragma once
 
 #include <set>
@@ -13,20 +13,21 @@
 
 namespace mainstay::cli {
 
-/// The agent's complaints about the change as warnings, or as the error. Refused is what the agent
-/// calls a wrong configuration: it would be banned from all nodes. With --agent-validation every
-/// complaint counts, and scripts are asked, too, many of which complain of what is only not there
-/// yet. --force makes warnings of them all; so does an error that was there before the change.
+/// The agent's objections to the change, as warnings or as the error. A configuration that the
+/// agent reports as wrong is refused, because the resource would be banned from all nodes. With
+/// --agent-validation every objection counts, and scripts also run, although many object to things
+/// that only do not exist yet. --force turns all of them into warnings, as does an error that
+/// existed before the change.
 Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
                                 const cib::Change& edits, const std::string& id);
 
-/// The complaints that judged_by_agent() would refuse, by the ID of the primitive. Resources with
+/// The errors for which judged_by_agent() would refuse, by the ID of the primitive. Resources with
 /// the same agent and parameter names share one agent host.
 Options validation_errors(const Invocation& invocation, const cib::Document& cib,
                           std::set<std::string> ids);
 
-/// What the agents of fencing devices say against their parameters, a line for each. Those that
-/// have worked with them are not asked: it takes a tenth of a second each.
+/// One line for each objection of a fence agent to its parameters. Devices that have worked with
+/// their parameters are skipped, because each check takes a tenth of a second.
 Strings device_errors(const Invocation& invocation, const cib::Document& cib);
 
 /// One sentence for each fence device that Pacemaker would use for every node and mainstay for

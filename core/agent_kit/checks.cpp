@@ -19,8 +19,7 @@ using model::kOcfRunningPromoted;
 
 constexpr Duration kInterval{10'000};
 
-/// What an agent that promotes is told: only clones are promoted, and scripts look whether they are
-/// one.
+/// For an agent that promotes. Only clones are promoted, and scripts check that they are in one.
 Values clone_meta() {
   return {{"clone", "0"},         {"clone-max", "1"},       {"clone-node-max", "1"},
           {"promotable", "true"}, {"promoted-max", "1"},    {"promoted-node-max", "1"},
@@ -219,7 +218,7 @@ class Maker {
     const auto& parameters = subject_.info.parameters;
     if (std::none_of(parameters.begin(), parameters.end(),
                      [](const agent::ParameterInfo& parameter) { return parameter.unique; })) {
-      another.undecided = {kOcfOk};  // nothing tells instances apart
+      another.undecided = {kOcfOk};  // Nothing distinguishes the instances.
     }
     another.otherwise = "the resource can exist only once on a node";
     another.essential = true;

@@ -49,7 +49,7 @@ class CheckRun {
  public:
   CheckRun(const TestedAgent& agent, TestHost& host, std::string directory,
            const std::function<void(const Finding&)>& tell)
-      : agent_(agent), host_(host), directory_(std::move(directory)), tell_(tell) {}
+      : agent_(agent), host_(host), directory_(std::move(directory)), report_(tell) {}
 
   std::vector<Finding> all() {
     check_metadata();
@@ -66,7 +66,7 @@ class CheckRun {
  private:
   void found(const std::string& claim, Verdict verdict) {
     findings_.push_back({claim, std::move(verdict)});
-    tell_(findings_.back());
+    report_(findings_.back());
   }
 
   void check_metadata() {
@@ -207,7 +207,7 @@ class CheckRun {
   const TestedAgent& agent_;
   TestHost& host_;
   std::string directory_;
-  const std::function<void(const Finding&)>& tell_;
+  const std::function<void(const Finding&)>& report_;
   std::vector<Finding> findings_;
   std::string slowest_;
   double slowest_share_ = 0;
@@ -250,17 +250,17 @@ Result<std::string> metadata_of(const std::string& host_program, const TestedAge
 }
 
 /// The command line of the agent host. Creates the files that it requires in `directory`.
-Result<Words> host_command(const std::string& host_program, const TestedAgent& agent,
-                           const std::string& directory) {
+Result<Strings> host_command(const std::string& host_program, const TestedAgent& agent,
+                             const std::string& directory) {
   if (agent.subject.native) {
     const auto cib = stage_cib(directory, agent.subject.node);
     if (!cib) {
       return cib.error();
     }
-    return Words{"/usr/bin/env", "CIB_file=" + *cib, host_program, "--plugin",
-                 agent.file,     "--state-dir",      directory};
+    return Strings{"/usr/bin/env", "CIB_file=" + *cib, host_program, "--plugin",
+                   agent.file,     "--state-dir",      directory};
   }
-  Words command = {host_program, "--shell", "--state-dir", directory};
+  Strings command = {host_program, "--shell", "--state-dir", directory};
   if (!agent.is_installed || agent::has_action(agent.subject.info, "promote")) {
     if (const Status staged = stage_script(directory, agent.name, agent.file); !staged) {
       return staged.error();
@@ -295,7 +295,7 @@ Result<TestedAgent> find_tested_agent(const std::string& host_program, const std
       return plugin.error();
     }
     tested.file = *plugin;
-    // A plugin for a whole class does not know which type it is asked for.
+    // A plugin for a whole class has one description for all types.
     described = name->standard == "ocf" ? tested.file : name->text();
   }
   tested.subject.native = tested.is_installed && !tested.file.empty();

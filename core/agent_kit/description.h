@@ -9,7 +9,7 @@
 namespace mainstay::cli {
 
 std::string description_text(const agent::AgentInfo& info, const std::string& name);
-/// What a form needs to ask for its parameters.
+/// The data for a form with its parameters.
 std::string description_json(const agent::AgentInfo& info, const std::string& name);
 
 }  // namespace mainstay::cli

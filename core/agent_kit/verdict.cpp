@@ -8,7 +8,7 @@
 namespace mainstay::conformance {
 namespace {
 
-// What an allocator may keep to itself; a leak passes it after enough monitors.
+// An allocator may retain this much. A leak exceeds it after enough monitors.
 constexpr long kToleratedKib = 256;
 
 bool contains(const std::vector<int>& codes, int code) {

@@ -38,7 +38,7 @@ std::string read_variables() {
 
 bool become_hacluster() {
   if (::geteuid() != 0) {
-    return true;  // a daemon that is nobody special: so are its agents
+    return true;  // The agents of an unprivileged daemon run as its user.
   }
   const passwd* user = ::getpwnam(kUser);  // NOLINT(concurrency-mt-unsafe)
   if (user == nullptr) {
@@ -74,7 +74,7 @@ int main(int argc, char** argv) {
   ::prctl(PR_SET_PDEATHSIG, SIGCONT);
   const char* path = ::getenv("PATH");  // NOLINT(concurrency-mt-unsafe)
   const std::string tools = mainstay::tools_directory();
-  // An empty part would be the current folder.
+  // An empty part would be the current directory.
   set("PATH", (tools.empty() ? "" : tools + ":") + (path == nullptr ? "/usr/bin:/bin" : path));
   for (std::size_t at = 0; at < variables.size(); at += std::strlen(&variables[at]) + 1) {
     const std::string variable = &variables[at];

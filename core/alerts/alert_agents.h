@@ -25,7 +25,7 @@ class AlertAgents {
   AlertAgents(os::Processes& processes, std::string starter)
       : processes_(processes), starter_(std::move(starter)) {}
 
-  /// At once, or when there is a place. Of more than kMostWaiting the oldest are dropped.
+  /// Immediately, or when a slot is free. Beyond kMaxWaiting calls, the oldest are dropped.
   void call(Call call);
 
   /// How many have been.

@@ -25,10 +25,10 @@ constexpr const char* kUsualFormat = "%H:%M:%S.%06N";
 /// Agents do nothing for a release of Pacemaker that they do not know.
 constexpr const char* kPacemakerVersion = "2.1.5";
 
-/// An event as agents hear of it.
+/// An event in the form that agents receive.
 struct Message {
   const char* kind;
-  const char* selection;  ///< the element that asks for such events
+  const char* selection;  ///< the element that selects such events
   Variables variables;
 };
 
@@ -78,7 +78,7 @@ Message message_of(const model::AttributeEvent& event) {
            {"attribute_value", event.value.value_or("")}}};
 }
 
-/// Nobody is told of a probe that found what was expected.
+/// A probe with the expected result causes no alert.
 bool is_worth_reporting(const model::ClusterEvent& event) {
   const auto* of_resource = std::get_if<model::ResourceEvent>(&event);
   return of_resource == nullptr || of_resource->task != "monitor" ||
@@ -102,7 +102,7 @@ bool is_selected(const pugi::xml_node& alert, const Message& message) {
               .empty();
 }
 
-/// What an alert says of all its calls, and a recipient of its own.
+/// The settings of an alert for all its calls, or of one recipient.
 struct Settings {
   bool enabled = true;
   Duration timeout = kUsualTimeout;

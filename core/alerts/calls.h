@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which alert agents are to be told of an event, and what: Pacemaker's rules and variables. Pure.
+// Selects the alert agents for an event and builds their variables, by Pacemaker's rules. Pure.
 #pragma once
 
 #include <cstdint>

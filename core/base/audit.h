@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who did what, and what became of it: one form of log line for all programs, which
-// `mainstay audit` reads.
+// The audit log: one form of log line for all programs, which `mainstay audit` reads.
 #pragma once
 
 #include <optional>
@@ -15,13 +14,13 @@ struct AuditEntry {
   std::string user;         ///< empty: another host
   std::string from = {};    ///< an address or a host; empty: this one
   std::string did = {};     ///< "node standby node2"; no secrets
-  std::string result = {};  ///< "done", "refused", "denied": who asked may not do it
+  std::string result = {};  ///< "done", "refused", or "denied" for a lack of permission
   std::string reason = {};  ///< for which it was not done
   LogFields details = {};
 };
 
 void log_audit(const AuditEntry& entry);
-/// Nothing: the line tells something else.
+/// None if the line is not an audit entry.
 std::optional<AuditEntry> audit_entry(const LogLine& line);
 
 }  // namespace mainstay

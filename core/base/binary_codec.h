@@ -65,7 +65,7 @@ class BinaryWriter {
   std::string& bytes_;
 };
 
-/// It reads zeros and empty texts from the first defect on. The caller asks for that at the end.
+/// Reads zeros and empty texts from the first defect on. The caller checks for a defect at the end.
 template <class Length>
 class BinaryReader {
  public:

@@ -27,7 +27,7 @@ std::vector<std::string> chosen_path(const CLI::App& app) {
   return path;
 }
 
-/// The library says "a subcommand is required" where one was given that it does not know.
+/// The library reports "a subcommand is required" even if an unknown one was given.
 std::string describe(const CLI::App& group, const std::vector<std::string>& words,
                      const CLI::ParseError& error) {
   std::vector<std::string> known;
@@ -221,7 +221,7 @@ void CommandLine::require_command() const {
 }
 
 std::optional<CommandLine::Stop> CommandLine::read(std::vector<std::string> arguments) const {
-  std::reverse(arguments.begin(), arguments.end());  // as the library wants them
+  std::reverse(arguments.begin(), arguments.end());  // as the library requires
   try {
     app_->parse(std::move(arguments));
   } catch (const CLI::Success& success) {

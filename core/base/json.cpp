@@ -4,7 +4,7 @@
 namespace mainstay {
 namespace {
 
-/// What is read may be copied and written by functions that call themselves for each level.
+/// Parsed values may be copied and written by recursive functions.
 constexpr int kMaxDepth = 64;
 
 class TooDeep : public Json::exception {

@@ -16,7 +16,7 @@ using OrderedJson = nlohmann::ordered_json;  ///< members stay as they were adde
 /// Throws Json::exception where `text` is no JSON, or has more than 64 levels.
 Json parse_json(std::string_view text);
 
-/// One line without an end. Strings may hold any bytes (what agents say): what is no UTF-8 is
+/// One line without a line end. Strings may hold any bytes from agents, so invalid UTF-8 is
 /// replaced.
 std::string to_line(const Json& json);
 /// For people and scripts: indented, with an end. Bytes as above.

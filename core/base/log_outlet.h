@@ -11,14 +11,14 @@
 
 namespace mainstay {
 
-/// Never waits for the reader of a socket, pipe or terminal. What it does not take at once is kept,
-/// up to kMaxKept bytes; then lines are dropped, and their number is told when there is room again.
-/// Threading: one caller at a time.
+/// Never waits for the reader of a socket, pipe or terminal. Output that it does not accept
+/// immediately is buffered, up to kMaxKept bytes. Further lines are dropped, and their number is
+/// logged later. Threading: one caller at a time.
 class LogOutlet {
  public:
   static constexpr std::size_t kMaxKept = 256UL * 1024;
 
-  /// `fd` stays the caller's, as it is: others who write there may want to wait.
+  /// The caller keeps `fd`, and its flags do not change, because other writers may need to block.
   /// If `fd` is a stream to journald, `journal_socket` is the path of journald's stream socket.
   /// When journald has closed the stream, a new connection then takes the place of `fd`.
   explicit LogOutlet(int fd, std::string journal_socket = {});
@@ -41,8 +41,8 @@ class LogOutlet {
   std::size_t dropped_ = 0;
 };
 
-/// For a program whose work must not stand still with the journal: from now on log() waits for
-/// nobody. To be called before there are threads.
+/// Makes log() non-blocking, for a program that must not stall with the journal. Call it before any
+/// thread starts.
 void log_without_waiting();
 /// For a simulation: from now on, log() calls `sink` instead of writing to stderr.
 using LogSink = void (*)(std::string_view message, const LogFields& fields);

@@ -13,7 +13,8 @@ std::filesystem::path own_program();
 /// the installed one.
 std::string libexec_program(const std::string& name);
 
-/// The folder of crm_attribute and its like, which agents are to find first; empty: there is none.
+/// The directory of crm_attribute and similar tools, which comes first in an agent's PATH. Empty if
+/// there is none.
 std::string tools_directory();
 
 }  // namespace mainstay

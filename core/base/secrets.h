@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What keeps passwords from those who need not know them.
+// Hides passwords from users who do not need them.
 #pragma once
 
 #include <span>
@@ -8,7 +8,7 @@
 
 namespace mainstay {
 
-/// Whether a parameter's value is a password or the like, as far as its name tells.
+/// Whether the parameter's name suggests a password or a similar secret.
 bool names_secret(std::string_view parameter);
 
 /// Whether a parameter is a secret by its name, or its value embeds one: "user=a password=b",
@@ -22,15 +22,15 @@ std::string without_url_secrets(std::string_view recipient);
 /// Whether a resource id or parameter name can be one step of the path to a secret's file.
 bool is_secret_file_name(std::string_view name);
 
-/// What is shown instead of a secret. The scheduler does not take a value of stars for a new one.
+/// Replaces a secret in output. The scheduler does not treat this value as a change.
 inline constexpr const char* kHiddenSecret = "******";
 
-/// Everybody can read the arguments of a process. After this its own have stars for what follows
-/// the "=" of a secret, also in "--option=passwd=…" and in XML.
+/// Every user can read the arguments of a process. This replaces the value of each secret in this
+/// process's arguments with stars, also in "--option=passwd=…" and in XML.
 void hide_secrets(std::span<char*> arguments);
 
-/// The kernel writes no core of this process, in which passwords would be found. Programs that it
-/// starts say so for themselves.
+/// Disables core dumps of this process, which would contain passwords. Child programs must do that
+/// themselves.
 void leave_no_core();
 
 }  // namespace mainstay

@@ -12,8 +12,9 @@
 namespace mainstay::cib {
 
 struct Accepted {
-  /// Of the cluster engine. It only grows, and any two majorities have a node in common: of two
-  /// configurations the one of the later ring knows what the other's majority accepted.
+  /// Corosync's ring number. It only grows, and any two majorities have a node in common. The
+  /// configuration of the later ring therefore includes the changes that the other's majority
+  /// accepted.
   std::uint64_t ring = 0;
   Version version = {};  ///< without updates
   auto operator<=>(const Accepted&) const = default;
@@ -22,7 +23,7 @@ struct Accepted {
 /// The stored form of a configuration and, in a comment behind it, that note.
 std::string with_accepted(const std::string& text, const Accepted& accepted);
 
-/// What such a comment says; 0.0.0 without one.
+/// The content of such a comment; 0.0.0 without one.
 Accepted accepted_in(std::string_view text);
 
 }  // namespace mainstay::cib

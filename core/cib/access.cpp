@@ -83,16 +83,16 @@ std::vector<Permission> permissions_of(const Document& document, const User& use
   return all;
 }
 
-class Rights {
+class Permissions {
  public:
-  Rights(const std::vector<Permission>& permissions, const pugi::xml_node& cib) {
+  Permissions(const std::vector<Permission>& permissions, const pugi::xml_node& cib) {
     for (const Permission& permission : permissions) {
       try {
         for (const pugi::xpath_node& found : cib.select_nodes(permission.path.c_str())) {
           mark(found, cib, permission.right);
         }
       } catch (const pugi::xpath_exception&) {
-        // What cannot be understood grants nothing; and nobody knows what it was to deny.
+        // An invalid permission grants nothing, and it may have been meant to deny anything.
         if (permission.right == Right::none) {
           marks_.clear();
           return;
@@ -123,7 +123,7 @@ class Rights {
   std::unordered_map<std::size_t, Right> marks_;
 };
 
-/// What every change writes there, whoever makes it.
+/// Every change writes these attributes, whichever user makes it.
 bool is_kept_by_the_cluster(std::string_view attribute) {
   return is_one_of(attribute, {"epoch", "num_updates", "cib-last-written", "update-origin",
                                "update-client", "update-user"});
@@ -136,7 +136,7 @@ bool has_only_an_id(const pugi::xml_node& node) {
   });
 }
 
-/// Around what is allowed anybody may put an element that says nothing by itself.
+/// Any user may create an empty container around an element that the user may write.
 bool is_scaffolding(const pugi::xml_node& node) {
   for (pugi::xml_node around = node.parent(); around; around = around.parent()) {
     if (std::string_view(around.name()) == "acls") {
@@ -162,10 +162,10 @@ bool is_history(const pugi::xml_node& node) {
           std::string_view(node.parent().parent().name()) == "transient_attributes");
 }
 
-/// What two trees differ in, looked at with the rights in both.
+/// Checks the differences of two trees against the permissions in both.
 class Comparison {
  public:
-  Comparison(const Rights& before, const Rights& after, bool protects_hidden)
+  Comparison(const Permissions& before, const Permissions& after, bool protects_hidden)
       : before_(before), after_(after), protects_hidden_(protects_hidden) {}
 
   struct Element {
@@ -201,7 +201,7 @@ class Comparison {
   const std::string& refused() const { return refused_; }
 
  private:
-  /// By what tells an element from its siblings.
+  /// By the key that distinguishes an element from its siblings.
   using Children = std::vector<std::pair<std::string, pugi::xml_node>>;
 
   static Children children_of(const pugi::xml_node& node) {
@@ -300,13 +300,13 @@ class Comparison {
     }
   }
 
-  const Rights& before_;
-  const Rights& after_;
+  const Permissions& before_;
+  const Permissions& after_;
   bool protects_hidden_;
   std::string refused_;
 };
 
-/// Who may not change a parameter does not need to know a password.
+/// A user who may not change a parameter does not need its password.
 void hide_secret(pugi::xml_node node) {
   if (is_one_of(node.parent().name(), {"instance_attributes", "alert"})) {
     redact(node);
@@ -314,13 +314,13 @@ void hide_secret(pugi::xml_node node) {
 }
 
 /// Whether anything is left of it.
-bool keep_readable(pugi::xml_node node, const Rights& rights, Right around) {
-  const Right right = rights.of(node, around);
+bool keep_readable(pugi::xml_node node, const Permissions& granted, Right around) {
+  const Right right = granted.of(node, around);
   bool keep = right != Right::none;
   for (pugi::xml_node child = node.first_child(); child;) {
     const pugi::xml_node next = child.next_sibling();
     if (child.type() != pugi::node_element ? right == Right::none
-                                           : !keep_readable(child, rights, right)) {
+                                           : !keep_readable(child, granted, right)) {
       node.remove_child(child);
     } else {
       keep = true;
@@ -352,7 +352,7 @@ Error denial(const User& user, const std::string& what) {
               formatted("the cluster's ACLs do not allow {} to change {}", user.name, what));
 }
 
-/// `make` turns a copy of the document into what he wants of it.
+/// `make` applies the user's change to a copy of the document.
 template <class Make>
 Status judge(const Document& document, const User& user, Make make, bool protects_hidden = false) {
   if (!is_restricted(document, user)) {
@@ -361,12 +361,12 @@ Status judge(const Document& document, const User& user, Make make, bool protect
   const std::vector<Permission> permissions = permissions_of(document, user);
   Document after = document;
   if (Status done = make(after); !done) {
-    // Who may change nothing need not hear what there is.
+    // The error could reveal the configuration to a user who may change nothing.
     return may_write_anything(permissions) ? std::move(done) : Status(denial(user, "anything"));
   }
-  const Rights old_rights(permissions, document.root());
-  const Rights new_rights(permissions, after.root());
-  Comparison comparison(old_rights, new_rights, protects_hidden);
+  const Permissions old_permissions(permissions, document.root());
+  const Permissions new_permissions(permissions, after.root());
+  Comparison comparison(old_permissions, new_permissions, protects_hidden);
   comparison.compare({document.root()}, {after.root()});
   return comparison.refused().empty() ? Status(Done{}) : denial(user, comparison.refused());
 }
@@ -420,8 +420,8 @@ std::string readable_text(const Document& document, const User& user) {
   Document readable = document;
   pugi::xml_node root = readable.mutable_root();
   const std::vector<Permission> permissions = permissions_of(document, user);
-  const Rights rights(permissions, root);
-  keep_readable(root, rights, Right::none);
+  const Permissions granted(permissions, root);
+  keep_readable(root, granted, Right::none);
   if (may_write_anything(permissions)) {
     readable.set_version(document.version());  // A writer's edits are conditional on it.
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the `acls` section lets a user read and change, as Pacemaker Explained has it: denied unless
-// granted; what is said of an element counts more than what is said of those around it; deny before
-// write before read.
+// Evaluates the `acls` section as Pacemaker Explained describes it. Access is denied unless it is
+// granted. A permission on an element overrides those on its ancestors. On one element, deny takes
+// precedence over write, and write over read.
 #pragma once
 
 #include <string>
@@ -12,18 +12,19 @@
 
 namespace mainstay::cib {
 
-/// Who asks, as the kernel knows him.
+/// The client, as the kernel identifies it.
 struct User {
   std::string name = "root";
   std::vector<std::string> groups = {};
   bool privileged = true;  ///< root, hacluster: no list ever restricts them
 };
 
-/// Whether lists say what this user may do. For all others everything below is allowed, at no cost.
+/// Whether ACLs apply to this user. For other users, the functions below allow everything at no
+/// cost.
 bool is_restricted(const Document& document, const User& user);
 
-/// Whether the lists of the document let him change it so. Errors: permission_denied names an
-/// element; what else is wrong with a change is told, too.
+/// Whether the document's ACLs allow the user this change. Errors: permission_denied names an
+/// element; those of an invalid change.
 Status may_apply(const Document& document, const Change& change, const User& user);
 Status may_replace(const Document& document, const std::string& xml, const User& user);
 Status may_set_attribute(const Document& document, const std::string& node, const std::string& name,
@@ -35,7 +36,8 @@ Status may_fence(const Document& document, const std::string& node, const User& 
 /// user may write all its descendants. Otherwise, as in Pacemaker, the element itself decides.
 Edit protect_hidden_elements();
 
-/// What he may read, without passwords that he may not change. Around it elements show only ids.
+/// The elements that the user may read, without the passwords that the user may not change. Their
+/// ancestors show only IDs.
 std::string readable_text(const Document& document, const User& user);
 
 }  // namespace mainstay::cib

@@ -50,7 +50,7 @@ std::string text_of(const pugi::xml_node& pair, std::string_view where) {
   return shows_values(where) && !holds_secret(name, value) ? name + "=" + value : name;
 }
 
-/// The elements that say most: options by their names, else the outermost one that says anything.
+/// The most informative elements: options by their names, or else the outermost one with content.
 void name_parts(const pugi::xml_node& element, std::vector<std::string>& parts) {
   bool has_options = false;
   for (const pugi::xml_node& pair : element.children("nvpair")) {
@@ -70,7 +70,7 @@ void name_parts(const pugi::xml_node& element, std::vector<std::string>& parts) 
   }
 }
 
-/// "operations of primitive 'Web'": the last step, and those that tell elements apart.
+/// "operations of primitive 'Web'": the last step, and those that distinguish elements.
 std::string place_of(const std::string& path) {
   const auto steps = parse_path(path);
   if (!steps) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A CIB from elsewhere may call the cluster's hosts otherwise, or count them otherwise. A node is
-// its nodeid, with the name that the cluster knows for it.
+// A CIB from elsewhere may have other names or IDs for the cluster's nodes. A node is identified by
+// its nodeid, and gets the name that the cluster has for it.
 #pragma once
 
 #include <string>
@@ -18,13 +18,13 @@ inline constexpr std::string_view kRecordedWatchdog = "mainstay-watchdog-timeout
 /// The name that <nodes> has for a nodeid; empty: none.
 std::string name_of_node(const Document& document, std::uint32_t id);
 
-/// What makes <nodes> list the given nodes under their own id and name, as Pacemaker does when they
-/// join; what was set for a node (standby, attributes) stays with it, and constraints and fencing
-/// levels that use the name that <nodes> had for it use the new one. Empty: nothing to correct.
+/// The change that lists the given nodes in <nodes> with their own ID and name, as Pacemaker does
+/// when they join. A node keeps its settings (standby, attributes). Constraints and fencing levels
+/// that use its former name get the new one. Empty if nothing must be corrected.
 Change correct_nodes(const Document& document, const std::vector<model::Node>& nodes);
 
-/// Which of the given hosts share their name with a remote or guest node, as sentences: what is
-/// meant for the one would be done by the other, and only people can tell which is to be renamed.
+/// A sentence for each given host that shares its name with a remote or guest node. One would run
+/// the actions of the other, and only an administrator can decide which to rename.
 std::vector<std::string> clashing_names(const Document& document,
                                         const std::vector<model::Member>& hosts);
 

@@ -12,7 +12,7 @@ constexpr OptionOwner kCluster = OptionOwner::cluster;
 constexpr OptionOwner kResource = OptionOwner::resource;
 constexpr OptionOwner kOperation = OptionOwner::operation;
 constexpr OptionOwner kNode = OptionOwner::node;
-constexpr ReadBy kNobody = ReadBy::nobody;
+constexpr ReadBy kUnread = ReadBy::nobody;
 constexpr ReadBy kScheduler = ReadBy::scheduler;
 constexpr ReadBy kController = ReadBy::controller;
 constexpr ReadBy kAgents = ReadBy::agents;
@@ -25,10 +25,10 @@ constexpr auto kOptions = std::to_array<Option>({
      "Whether the cluster cancels recurring operations, such as monitors, that were removed from "
      "the configuration",
      "stop-orphan-actions"},
-    {kCluster, "cluster-delay", Kind::time, "60s", kNobody,
+    {kCluster, "cluster-delay", Kind::time, "60s", kUnread,
      "In Pacemaker, the time that the DC waits for the result of an action in addition to the "
      "action's timeout"},
-    {kCluster, "cluster-ipc-limit", Kind::integer, "500", kNobody,
+    {kCluster, "cluster-ipc-limit", Kind::integer, "500", kUnread,
      "In Pacemaker, the maximum number of IPC messages that are queued for one client"},
     {kCluster, "cluster-name", Kind::text, "", kScheduler,
      "Name of the cluster. Rules can test it as the node attribute #cluster-name"},
@@ -38,9 +38,9 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "concurrent-fencing", Kind::boolean, "true", kScheduler,
      "Whether the cluster may fence several nodes at the same time. If false, it fences them one "
      "after another"},
-    {kCluster, "dc-deadtime", Kind::time, "20s", kNobody,
+    {kCluster, "dc-deadtime", Kind::time, "20s", kUnread,
      "In Pacemaker, the time that a starting node waits for a response from the other nodes"},
-    {kCluster, "election-timeout", Kind::time, "2min", kNobody,
+    {kCluster, "election-timeout", Kind::time, "2min", kUnread,
      "In Pacemaker, the timeout for the election of a DC"},
     {kCluster, "enable-acl", Kind::boolean, "false", kController,
      "Whether access control lists (ACLs) restrict which parts of the CIB a user may read and "
@@ -76,11 +76,11 @@ constexpr auto kOptions = std::to_array<Option>({
      "Time after which the cluster assumes that a lost node has been reset by its own watchdog. It "
      "must be at least twice the node's watchdog-timeout. 0 disables watchdog fencing",
      "stonith-watchdog-timeout"},
-    {kCluster, "join-finalization-timeout", Kind::time, "30min", kNobody,
+    {kCluster, "join-finalization-timeout", Kind::time, "30min", kUnread,
      "In Pacemaker, the timeout for the last phase of joining the cluster"},
-    {kCluster, "join-integration-timeout", Kind::time, "3min", kNobody,
+    {kCluster, "join-integration-timeout", Kind::time, "3min", kUnread,
      "In Pacemaker, the timeout for the first phase of joining the cluster"},
-    {kCluster, "load-threshold", Kind::percentage, "80%", kNobody,
+    {kCluster, "load-threshold", Kind::percentage, "80%", kUnread,
      "In Pacemaker, the system load above which a node runs fewer actions concurrently"},
     {kCluster, "lost-daemon-timeout", Kind::time, "60s", kController,
      "Time for which a node's resources stay unmanaged if mainstayd is not running on the node but "
@@ -89,7 +89,7 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "maintenance-mode", Kind::boolean, "false", kScheduler,
      "Whether the whole cluster is in maintenance mode. If true, the cluster does not start, stop "
      "or monitor any resource, and active resources keep running"},
-    {kCluster, "migration-limit", Kind::integer, "-1", kNobody,
+    {kCluster, "migration-limit", Kind::integer, "-1", kUnread,
      "In Pacemaker, the maximum number of concurrent live migrations on one node"},
     {kCluster, "no-quorum-policy", Kind::quorum_policy, "stop", kScheduler,
      "Behavior of a partition without quorum. 'stop' stops its resources. 'freeze' keeps them "
@@ -116,11 +116,11 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "node-pending-timeout", Kind::time, "0s", kScheduler,
      "Time after which the cluster fences a node that is a corosync member but has not joined the "
      "cluster. 0 disables this timeout"},
-    {kCluster, "pe-error-series-max", Kind::integer, "-1", kNobody,
+    {kCluster, "pe-error-series-max", Kind::integer, "-1", kUnread,
      "In Pacemaker, the number of saved scheduler inputs that caused errors"},
-    {kCluster, "pe-input-series-max", Kind::integer, "4000", kNobody,
+    {kCluster, "pe-input-series-max", Kind::integer, "4000", kUnread,
      "In Pacemaker, the number of saved scheduler inputs that caused no errors or warnings"},
-    {kCluster, "pe-warn-series-max", Kind::integer, "5000", kNobody,
+    {kCluster, "pe-warn-series-max", Kind::integer, "5000", kUnread,
      "In Pacemaker, the number of saved scheduler inputs that caused warnings"},
     {kCluster, "placement-strategy", Kind::placement_strategy, "default", kScheduler,
      "How the utilization of resources and the capacity of nodes affect placement. 'default' "
@@ -251,7 +251,7 @@ constexpr auto kOptions = std::to_array<Option>({
 
     {kOperation, "OCF_CHECK_LEVEL", Kind::integer, "0", kAgents,
      "Depth of the check that a monitor performs. The agent defines which levels it supports"},
-    {kOperation, "description", Kind::text, "", kNobody, "Free-form description of the operation"},
+    {kOperation, "description", Kind::text, "", kUnread, "Free-form description of the operation"},
     {kOperation, "enabled", Kind::boolean, "true", kScheduler,
      "Whether the operation is enabled. Set it to false to pause a recurring monitor without "
      "removing it"},

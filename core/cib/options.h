@@ -28,7 +28,7 @@ struct Option {
   OptionOwner owner;
   std::string_view name;
   ValueKind kind;
-  std::string_view fallback;  ///< what counts where it is not set; empty: nothing does
+  std::string_view fallback;  ///< the default; empty if there is none
   ReadBy reader;
   std::string_view text;        ///< the description, without a final period
   std::string_view older = {};  ///< an older name, which counts where the name is not set

@@ -66,7 +66,7 @@ Siblings::Siblings(const pugi::xml_node& parent_before, const pugi::xml_node& pa
     Child child{node};
     if (const auto known = places.find(key(node)); known != places.end()) {
       child.moved = known->second < next;
-      // A comment's path does not tell which one it is: another is made instead.
+      // A path cannot identify a comment, so a new one is created instead.
       if (!(child.moved && node.type() == pugi::node_comment)) {
         child.earlier = known->second;
         stays[known->second] = true;
@@ -187,7 +187,7 @@ class Patch {
   pugi::xml_document others_;
 };
 
-/// What is created or moved, once it is its turn.
+/// An element that is created or moved, in its turn.
 struct Placement {
   std::size_t position = 0;
   pugi::xml_node parent;
@@ -257,7 +257,7 @@ bool is_removal(const pugi::xml_node& change) {
   return value_of(change, "operation") == "delete";
 }
 
-/// What is not there need not go.
+/// An element that is already missing is no error.
 Status remove(const pugi::xml_node& root, const pugi::xml_node& change) {
   const auto node = subject(root, change);
   if (!node) {
@@ -336,7 +336,8 @@ Result<Document> patched(Document document, const std::string& patch) {
   tree.forget_lines();
   tree.forget_indexes();
   std::vector<Placement> later;
-  for (const bool removals : {true, false}) {  // nothing that is to be placed may go any more
+  // Removals come first, so that they cannot affect a placed element.
+  for (const bool removals : {true, false}) {
     for (const pugi::xml_node& change : diff.children("change")) {
       const Status done = is_removal(change) != removals ? Status(Done{})
                           : removals                     ? remove(tree.cib(), change)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Pacemaker's patches (format 2), by which clients such as pcs say what they have changed in a copy
-// of the CIB.
+// Pacemaker's patches (format 2), in which clients such as pcs send their changes to a copy of the
+// CIB.
 #pragma once
 
 #include <string>
@@ -13,8 +13,8 @@ namespace mainstay::cib {
 /// versions are left out: such a patch fits whatever has the elements that it names.
 std::string patch_between(const Document& before, const Document& after);
 
-/// What the patch makes of the document. Errors: Errc::invalid_input, it is none; Errc::conflict,
-/// it was made for another version, or for elements that are not there.
+/// The patched document. Errors: Errc::invalid_input if the text is not a patch; Errc::conflict if
+/// it was made for another version or for missing elements.
 Result<Document> patched(Document document, const std::string& patch);
 
 }  // namespace mainstay::cib

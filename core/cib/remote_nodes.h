@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the controller reads and writes about remote nodes, guest nodes and bundle replicas.
+// The controller's access to remote nodes, guest nodes and bundle replicas in the CIB.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@ namespace mainstay::cib {
 
 /// An attribute of a remote node's node_state. It has what the connection's history cannot show.
 inline constexpr const char* kRemoteMark = "mainstay-remote";
-/// The node may run resources, whatever its history says.
+/// The node may run resources, regardless of its history.
 inline constexpr std::string_view kRemoteActive = "active";
 /// No member can reach the node, so it must be fenced.
 inline constexpr std::string_view kRemoteLost = "lost";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The states of tickets, carried across a restart of the only daemon that knows them.
+// The states of tickets, carried across a restart of the only daemon that has them.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// For who looked at a configuration, and wants to change that one and no other.
+// Makes a change conditional on the configuration that the client has seen.
 #pragma once
 
 #include "core/cib/document.h"

@@ -53,7 +53,7 @@ Status append_permissions(const cib::Document& cib, pugi::xml_node role, const s
 /// "ROLE [to|from] [user|group] NAME".
 struct Assignment {
   std::string role;
-  const char* tag = nullptr;  ///< null: whoever has that name
+  const char* tag = nullptr;  ///< null: any element with that name
   std::string name;
 };
 

@@ -6,7 +6,7 @@
 
 namespace mainstay::cib_edit {
 
-/// What becomes of users and groups who lose their last role.
+/// The fate of users and groups that lose their last role.
 enum class Emptied { stay, go };
 
 /// "ROLE [description=TEXT] [read|write|deny xpath|id WHAT]…".

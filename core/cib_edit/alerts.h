@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Alerts: programs that are told of events, and their recipients.
+// Alerts: programs that are notified of events, and their recipients.
 #pragma once
 
 #include "core/cib_edit/cib_change.h"

@@ -19,7 +19,7 @@ using Section = AttributePlace::Section;
 
 struct Row {
   Section section;
-  const char* name;  ///< as Pacemaker's tools say it
+  const char* name;  ///< as Pacemaker's tools print it
   const char* set_tag;
   // The id of a set that has to be made: these around the owner's id, which sections have none of.
   const char* before_id;
@@ -48,7 +48,7 @@ pugi::xml_node owner_of(const cib::Document& cib, const AttributePlace& place) {
     case Section::status: {
       const pugi::xml_node state = cib.root().child("status").find_child_by_attribute(
           "node_state", "uname", place.owner.c_str());
-      // They end with the node's stay in the cluster: MariaDB's agent asks for the scores of all.
+      // They end when the node leaves the cluster. MariaDB's agent queries the scores of all nodes.
       return cib::is_offline(state) ? pugi::xml_node() : state.child("transient_attributes");
     }
     case Section::nodes:

@@ -19,7 +19,7 @@ struct Place {
   std::string resource;
   std::string node;
   std::string score;
-  Strings rule_ids;  ///< of the rule, and of what it says of the node and of the time
+  Strings rule_ids;  ///< of the rule, and of its expressions for the node and the time
   BannedRole role = BannedRole::any;
 };
 

@@ -9,7 +9,7 @@
 
 namespace mainstay::cib_edit {
 
-/// What a constraint of this kind keeps away or attracts.
+/// The role that such a constraint bans or attracts.
 enum class BannedRole { any, promoted };
 
 /// cli-ban-RES-on-NODE / cli-prefer-RES, as crm_resource makes them; for ever, or until then.

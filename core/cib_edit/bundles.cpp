@@ -48,7 +48,7 @@ bool is_number(std::string_view text, int least, int limit) {
   return number && *number >= least && *number <= limit;
 }
 
-/// What would be right; null: it is.
+/// Describes the valid values. Null if the value is valid.
 const char* wanted_instead(Value kind, const std::string& value) {
   constexpr int kMaxPorts = 65'535;
   constexpr int kMany = 1'000'000;
@@ -125,14 +125,13 @@ class BundleWriter {
     }
     const pugi::xml_node runtime = runtime_of(bundle_);
     if (*runtime.attribute("image").value() == '\0') {
-      complaints_.emplace_back("required container option 'image' is missing");
+      errors_.emplace_back("required container option 'image' is missing");
     }
     if (runtime.attribute("masters") && runtime.attribute("promoted-max")) {
-      complaints_.emplace_back(
+      errors_.emplace_back(
           "Only one of container options 'masters' and 'promoted-max' can be used");
     }
-    return complaints_.empty() ? Status(Done{})
-                               : fail(Errc::invalid_input, join(complaints_, "\nError: "));
+    return errors_.empty() ? Status(Done{}) : fail(Errc::invalid_input, join(errors_, "\nError: "));
   }
 
   Strings warnings() && { return std::move(warnings_); }
@@ -183,7 +182,7 @@ class BundleWriter {
     for (const std::string& id : rest) {
       pugi::xml_node maps = bundle_.child(part.name == "port-map" ? "network" : "storage");
       if (!maps.remove_child(maps.find_child_by_attribute("id", id.c_str()))) {
-        complaints_.push_back(formatted("{} '{}' does not exist", part.name, id));
+        errors_.push_back(formatted("{} '{}' does not exist", part.name, id));
       }
     }
     return Done{};
@@ -197,11 +196,11 @@ class BundleWriter {
     const std::pair either =
         port ? std::pair("port", "range") : std::pair("source-dir", "source-dir-root");
     if (has(either.first) == has(either.second)) {
-      complaints_.push_back(formatted("exactly one of {} options '{}', '{}' has to be specified",
-                                      part, either.first, either.second));
+      errors_.push_back(formatted("exactly one of {} options '{}', '{}' has to be specified", part,
+                                  either.first, either.second));
     }
     if (!port && !has("target-dir")) {
-      complaints_.emplace_back("required storage-map option 'target-dir' is missing");
+      errors_.emplace_back("required storage-map option 'target-dir' is missing");
     }
     if (!has("id")) {
       const std::string suffix = !port ? "" : "-" + options[has("port") ? "port" : "range"];
@@ -235,15 +234,14 @@ class BundleWriter {
         for (const BundleOption& each : known) {
           names.emplace_back(each.name);
         }
-        (force_ ? warnings_ : complaints_)
+        (force_ ? warnings_ : errors_)
             .push_back(formatted("invalid {} option '{}', allowed options are: {}", part, name,
                                  quoted_list(names)));
       }
       const char* const wanted =
           option == known.end() || value.empty() ? nullptr : wanted_instead(option->value, value);
       if (wanted != nullptr) {
-        complaints_.push_back(
-            formatted("'{}' is not a valid {} value, use {}", value, name, wanted));
+        errors_.push_back(formatted("'{}' is not a valid {} value, use {}", value, name, wanted));
       }
       element.remove_attribute(name.c_str());
       if (!value.empty()) {
@@ -274,7 +272,7 @@ class BundleWriter {
   std::string id_;
   FreshIds ids_;
   bool force_;
-  Strings complaints_;
+  Strings errors_;
   Strings warnings_;
 };
 

@@ -7,8 +7,8 @@
 
 namespace mainstay::cib_edit {
 
-/// ID [container [TYPE] NAME=VALUE…] [network NAME=VALUE…] [port-map NAME=VALUE…]…
-/// [storage-map NAME=VALUE…]… [meta NAME=VALUE…]. `force`: names that nobody knows are warnings.
+/// ID [container [TYPE] NAME=VALUE…] [network NAME=VALUE…] [port-map NAME=VALUE…]… [storage-map
+/// NAME=VALUE…]… [meta NAME=VALUE…]. With `force`, unknown names are warnings.
 Result<CibChange> create_bundle(const cib::Document& cib, const Strings& args, bool disabled,
                                 bool force);
 
@@ -16,7 +16,7 @@ Result<CibChange> create_bundle(const cib::Document& cib, const Strings& args, b
 /// ID…". An empty value removes.
 Result<CibChange> update_bundle(const cib::Document& cib, const Strings& args, bool force);
 
-/// As if it was made anew, around the resource that is in it.
+/// Creates the bundle again, and keeps its resource.
 Result<CibChange> reset_bundle(const cib::Document& cib, const Strings& args, bool disabled,
                                bool force);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a command that changes the configuration comes to.
+// The result of a command that changes the configuration.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace mainstay::cib_edit {
 
-/// What is to be true of a resource once the cluster has done all that a change leads to.
+/// The expected state of a resource after the cluster has completed all actions for a change.
 struct Expectation {
   enum class Kind : std::uint8_t { anything, runs, stopped, on_node, off_node };
   std::string resource;
@@ -19,11 +19,11 @@ struct Expectation {
   bool promoted = false;  ///< it is about the instances that are promoted
 };
 
-/// Edits, and what is to be told about them.
+/// Edits, and the messages about them.
 struct CibChange {
   cib::Change edits;
   Strings warnings;                        ///< "Warning: …" without the prefix
-  Strings messages;                        ///< said as they are, once it is done
+  Strings messages;                        ///< printed unchanged after the change is applied
   std::vector<Expectation> expected = {};  ///< for who waits
 };
 

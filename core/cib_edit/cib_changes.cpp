@@ -19,7 +19,7 @@ Error nothing_there() {
   return fail(Errc::not_found, "No such device or address");
 }
 
-/// Whether all that `wanted` says of itself is true of `node`.
+/// Whether `node` has everything that `wanted` specifies.
 bool is_like(const pugi::xml_node& node, const pugi::xml_node& wanted) {
   const auto attributes = wanted.attributes();
   return std::string_view(node.name()) == wanted.name() &&

@@ -86,13 +86,13 @@ void append_clone(pugi::xml_node parent, const std::string& id, const pugi::xml_
   append_nvpairs(clone, "meta_attributes", id + "-meta_attributes", meta);
 }
 
-Result<CloneArguments> parse_clone(const Words& words, bool promotable) {
+Result<CloneArguments> parse_clone(const Strings& words, bool promotable) {
   if (words.empty()) {
     return fail(Errc::invalid_input, "this command requires a resource or group ID");
   }
   CloneArguments arguments{
       .resource = words[0], .clone_id = {}, .promotable = promotable, .meta = {}};
-  Words rest(words.begin() + 1, words.end());
+  Strings rest(words.begin() + 1, words.end());
   if (!rest.empty() && rest[0] != "meta" && rest[0].find('=') == std::string::npos) {
     arguments.clone_id = rest[0];
     rest.erase(rest.begin());
@@ -110,9 +110,9 @@ Result<CloneArguments> parse_clone(const Words& words, bool promotable) {
   }
   for (const auto& [older, name] : {std::pair("master-max", "promoted-max"),
                                     std::pair("master-node-max", "promoted-node-max")}) {
-    if (auto said = arguments.meta.extract(older)) {
-      said.key() = name;
-      arguments.meta.insert(std::move(said));
+    if (auto setting = arguments.meta.extract(older)) {
+      setting.key() = name;
+      arguments.meta.insert(std::move(setting));
     }
   }
   return arguments;

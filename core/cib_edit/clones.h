@@ -19,9 +19,9 @@ struct CloneArguments {
 };
 
 /// RESOURCE [CLONE-ID] [meta] [k=v…].
-Result<CloneArguments> parse_clone(const Words& words, bool promotable);
+Result<CloneArguments> parse_clone(const Strings& words, bool promotable);
 
-/// What is wrong with a promotable clone of an agent that has no action "promote".
+/// The error for a promotable clone of an agent that has no action "promote".
 std::string cannot_promote(const std::string& agent, const std::string& resource);
 
 /// The id of a new clone: `wanted`, or RESOURCE-clone if that is empty.

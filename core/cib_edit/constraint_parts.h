@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What constraints of all kinds have in common. For core/cib_edit only.
+// Shared parts of all kinds of constraints. Private to core/cib_edit.
 #pragma once
 
 #include <string>

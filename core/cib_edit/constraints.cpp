@@ -100,7 +100,7 @@ Status check_order_option(const std::string& name, const std::string& value) {
 namespace {
 
 Result<Options> order_options(Strings args) {
-  // The older way to say it.
+  // The older syntax.
   std::ranges::replace(args, std::string("symmetrical"), std::string("symmetrical=true"));
   std::ranges::replace(args, std::string("nonsymmetrical"), std::string("symmetrical=false"));
   auto options = parse_options(args);
@@ -157,7 +157,7 @@ Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool 
     reported +=
         name == "symmetrical" || name == "require-all" ? formatted(" {}={}", name, value) : "";
   }
-  // A score is the older way to say it.
+  // A score is the older syntax.
   const std::string strength = options->contains("score") ? "score" : "kind";
   const std::string given = options->contains(strength) ? options->at(strength) : "";
   for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_order")) {
@@ -380,7 +380,7 @@ Result<CibChange> delete_constraints(const cib::Document& cib, const Strings& id
     const pugi::xml_node around = found.parent();
     if (std::string_view(around.name()) == "rsc_location" && !found.next_sibling("rule") &&
         !found.previous_sibling("rule")) {
-      found = around;  // it would say nothing without its only rule
+      found = around;  // It would be empty without its only rule.
     }
     remove_element(change.edits, found);
   }

@@ -15,7 +15,7 @@ bool is_keyword(std::string_view word) {
 }
 
 /// "monitor interval=10s timeout=5s start timeout=30s": a word without "=" begins an operation.
-Status read_operations(const Words& words, std::vector<OperationArguments>& operations) {
+Status read_operations(const Strings& words, std::vector<OperationArguments>& operations) {
   for (const std::string& word : words) {
     if (word.find('=') == std::string::npos) {
       operations.push_back({word, {}});
@@ -44,7 +44,7 @@ Status read_operations(const Words& words, std::vector<OperationArguments>& oper
                     "When using 'op' you must specify an operation name and at least one option");
 }
 
-Status read_into(Options& target, const Words& words) {
+Status read_into(Options& target, const Strings& words) {
   auto options = parse_options(words);
   if (!options) {
     return options.error();
@@ -53,7 +53,7 @@ Status read_into(Options& target, const Words& words) {
   return Done{};
 }
 
-Status read_clone_meta(CreateArguments& arguments, const Words& words) {
+Status read_clone_meta(CreateArguments& arguments, const Strings& words) {
   Status read = read_into(arguments.clone_meta, words);
   return read && arguments.promotable && arguments.clone_meta.contains("promotable")
              ? fail(Errc::invalid_input,
@@ -61,7 +61,7 @@ Status read_clone_meta(CreateArguments& arguments, const Words& words) {
              : read;
 }
 
-Status read_clone(CreateArguments& arguments, Words words, bool promotable) {
+Status read_clone(CreateArguments& arguments, Strings words, bool promotable) {
   arguments.clone = true;
   arguments.promotable = promotable;
   if (!words.empty() && words[0].find('=') == std::string::npos) {
@@ -72,7 +72,7 @@ Status read_clone(CreateArguments& arguments, Words words, bool promotable) {
 }
 
 /// "GROUP [before|after RESOURCE]".
-Status read_group(CreateArguments& arguments, const Words& words) {
+Status read_group(CreateArguments& arguments, const Strings& words) {
   const bool has_place = words.size() == 3 && (words[1] == "before" || words[1] == "after");
   if (!arguments.group.empty() || (words.size() != 1 && !has_place)) {
     return fail(Errc::invalid_input,
@@ -86,7 +86,7 @@ Status read_group(CreateArguments& arguments, const Words& words) {
   return Done{};
 }
 
-Status read_part(CreateArguments& arguments, const std::string& keyword, const Words& words,
+Status read_part(CreateArguments& arguments, const std::string& keyword, const Strings& words,
                  bool future) {
   const bool is_placed = arguments.clone || !arguments.group.empty() || !arguments.bundle.empty();
   if (future && is_placed && !(arguments.clone && keyword == "meta")) {
@@ -120,7 +120,7 @@ Status read_part(CreateArguments& arguments, const std::string& keyword, const W
 
 }  // namespace
 
-Result<CreateArguments> parse_create(const Words& words, bool future) {
+Result<CreateArguments> parse_create(const Strings& words, bool future) {
   if (words.size() < 2) {
     return fail(Errc::invalid_input,
                 "'resource create' requires a resource ID and an agent. Usage: resource create ID "
@@ -134,7 +134,7 @@ Result<CreateArguments> parse_create(const Words& words, bool future) {
     const auto end = std::find_if(word, words.end(), [future](const std::string& each) {
       return is_keyword(each) || (future && each == "group");
     });
-    const auto status = read_part(arguments, keyword, Words(word, end), future);
+    const auto status = read_part(arguments, keyword, Strings(word, end), future);
     if (!status) {
       return status.error();
     }

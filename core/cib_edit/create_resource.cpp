@@ -73,7 +73,7 @@ std::vector<OperationArguments> default_operations(const CreateArguments& argume
     }
     OperationArguments operation = advised(action);
     std::string& interval = operation.options["interval"];
-    // Monitors of several depths may advise one interval, by which they are told apart.
+    // Monitors of several depths may recommend the same interval, but each needs its own.
     while (monitor && seen.contains({action.name, interval})) {
       const Duration length = cib::parse_duration(interval).value_or(Duration(0));
       interval = std::to_string(length.count() / 1000 + 1);
@@ -113,7 +113,7 @@ void append_primitive(pugi::xml_node parent, const CreateArguments& arguments,
                  arguments.parameters);
   Options meta = arguments.meta;
   if (agent.standard == "stonith" && provides_unfencing(agent, metadata)) {
-    meta["provides"] = "unfencing";  // each host asks for its own access to the disks
+    meta["provides"] = "unfencing";  // Each node requests its own access to the disks.
   }
   append_nvpairs(primitive, "meta_attributes", arguments.id + "-meta_attributes", meta);
   std::vector<OperationArguments> all = arguments.operations;
@@ -128,25 +128,25 @@ void append_primitive(pugi::xml_node parent, const CreateArguments& arguments,
   }
 }
 
-Words repeated_operations(const CreateArguments& arguments) {
+Strings repeated_operations(const CreateArguments& arguments) {
   std::set<std::string> seen;
-  Words complaints;
+  Strings errors;
   for (const OperationArguments& operation : arguments.operations) {
     const auto interval = operation.options.find("interval");
     const std::string when = interval == operation.options.end() ? "0s" : interval->second;
     if (!seen.insert(operation.name + " " + when).second) {
-      complaints.push_back(
+      errors.push_back(
           "multiple specification of the same operation with "
           "the same interval:\n" +
           operation.name + " with intervals " + when);
     }
   }
-  return complaints;
+  return errors;
 }
 
 /// Mistyped names would be written and never run.
-Words unknown_operations(const agent::AgentInfo& metadata, const CreateArguments& arguments) {
-  Words known;
+Strings unknown_operations(const agent::AgentInfo& metadata, const CreateArguments& arguments) {
+  Strings known;
   for (const agent::ActionInfo& action : metadata.actions) {
     if (std::find(known.begin(), known.end(), action.name) == known.end()) {
       known.push_back(action.name);
@@ -155,14 +155,14 @@ Words unknown_operations(const agent::AgentInfo& metadata, const CreateArguments
   if (metadata.standard == "stonith") {
     known.insert(known.end(), {"start", "stop"});  // the cluster's own
   }
-  Words complaints;
+  Strings errors;
   for (const OperationArguments& operation : arguments.operations) {
     if (!known.empty() && std::find(known.begin(), known.end(), operation.name) == known.end()) {
-      complaints.push_back("'" + operation.name + "' is not a valid operation name value, use " +
-                           quoted_list(known));
+      errors.push_back("'" + operation.name + "' is not a valid operation name value, use " +
+                       quoted_list(known));
     }
   }
-  return complaints;
+  return errors;
 }
 
 /// Stops a new resource in the way of `disable`, which puts a set of its own in front.
@@ -195,7 +195,7 @@ bool is_to_run(const CreateArguments& arguments) {
          !says(arguments.clone_meta, "clone-node-max", {"0"});
 }
 
-/// Whether a group, a place in it and a clone are asked for that go together.
+/// Whether the requested group, position and clone are compatible.
 Status check_place(const CreateArguments& arguments) {
   if (!arguments.group.empty() && arguments.clone) {
     return fail(Errc::invalid_input, "you cannot specify both --group and clone");
@@ -271,7 +271,7 @@ Status place_in_bundle(const cib::Document& cib, const std::string& id, cib::Edi
   return Done{};
 }
 
-/// What is wrong whatever the agent says.
+/// The checks that do not depend on the agent.
 Status check_arguments(const cib::Document& cib, const CreateArguments& arguments) {
   auto usable = check_id(arguments.id, "resource name");
   if (!usable) {
@@ -280,18 +280,18 @@ Status check_arguments(const cib::Document& cib, const CreateArguments& argument
   if (find_by_id(cib, arguments.id)) {
     return fail(Errc::already_exists, "'" + arguments.id + "' already exists");
   }
-  Words complaints = repeated_operations(arguments);
+  Strings errors = repeated_operations(arguments);
   for (const auto& [name, value] : arguments.parameters) {
     if (value.empty()) {
-      complaints.push_back(name + " cannot be empty");
+      errors.push_back(name + " cannot be empty");
     }
   }
   for (const OperationArguments& operation : arguments.operations) {
-    const Words more = operation_complaints(operation);
-    complaints.insert(complaints.end(), more.begin(), more.end());
+    const Strings more = operation_errors(operation);
+    errors.insert(errors.end(), more.begin(), more.end());
   }
-  if (!complaints.empty()) {
-    return fail(Errc::invalid_input, join(complaints, "\nError: "));
+  if (!errors.empty()) {
+    return fail(Errc::invalid_input, join(errors, "\nError: "));
   }
   return Done{};
 }
@@ -345,16 +345,16 @@ model::AgentName agent_of(const pugi::xml_node& primitive) {
 }
 
 /// Agents mark parameters as unique that are unique only in combination, such as a host and a port.
-Words repeated_unique_values(const cib::Document& cib, const std::string& id,
-                             const model::AgentName& agent, const agent::AgentInfo& metadata,
-                             const Options& parameters) {
-  Words names;
+Strings repeated_unique_values(const cib::Document& cib, const std::string& id,
+                               const model::AgentName& agent, const agent::AgentInfo& metadata,
+                               const Options& parameters) {
+  Strings names;
   for (const agent::ParameterInfo& parameter : metadata.parameters) {
     if (parameter.unique && parameters.contains(parameter.name)) {
       names.push_back(parameter.name);
     }
   }
-  Words others;
+  Strings others;
   for (const pugi::xml_node other : primitives_of(section(cib, "resources"))) {
     const auto is_same = [&](const std::string& name) {
       return nvpair_value(other, "instance_attributes", name) == parameters.at(name);
@@ -372,7 +372,7 @@ Words repeated_unique_values(const cib::Document& cib, const std::string& id,
                     agent.text(), quoted_list(names), quoted_list(others))};
 }
 
-Words missing_parameters(const agent::AgentInfo& metadata, const Options& parameters) {
+Strings missing_parameters(const agent::AgentInfo& metadata, const Options& parameters) {
   const auto is_given = [&](const std::string& name) {
     const auto found = parameters.find(name);
     return found != parameters.end() && !found->second.empty();
@@ -385,7 +385,7 @@ Words missing_parameters(const agent::AgentInfo& metadata, const Options& parame
                          return older.replaced_with == wanted.name && is_given(older.name);
                        });
   };
-  Words missing;
+  Strings missing;
   for (const agent::ParameterInfo& parameter : metadata.parameters) {
     if (parameter.required && !parameter.deprecated && !has_value(parameter)) {
       missing.push_back(parameter.name);
@@ -394,15 +394,15 @@ Words missing_parameters(const agent::AgentInfo& metadata, const Options& parame
   return missing;
 }
 
-Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
-                           bool complete) {
-  const Words missing = complete ? missing_parameters(metadata, parameters) : Words();
-  Words known;
+Strings parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
+                             bool complete) {
+  const Strings missing = complete ? missing_parameters(metadata, parameters) : Strings();
+  Strings known;
   for (const agent::ParameterInfo& parameter : metadata.parameters) {
     known.push_back(parameter.name);
   }
   std::sort(known.begin(), known.end());
-  Words unknown;
+  Strings unknown;
   for (const auto& [name, value] : parameters) {
     // Any agent takes these two from the shell library.
     if (!std::binary_search(known.begin(), known.end(), name) && name != "trace_ra" &&
@@ -412,17 +412,17 @@ Words parameter_complaints(const agent::AgentInfo& metadata, const Options& para
   }
   const std::string allowed = known.empty() ? std::string("there are no options allowed")
                                             : "allowed options are: " + quoted_list(known);
-  Words complaints;
+  Strings errors;
   if (!unknown.empty()) {
-    complaints.push_back(formatted("invalid resource option{} {}, {}",
-                                   unknown.size() == 1 ? "" : "s:", quoted_list(unknown), allowed));
+    errors.push_back(formatted("invalid resource option{} {}, {}",
+                               unknown.size() == 1 ? "" : "s:", quoted_list(unknown), allowed));
   }
   if (!missing.empty()) {
-    complaints.push_back(formatted("required resource option{} {} {} missing, {}",
-                                   missing.size() == 1 ? "" : "s", quoted_list(missing),
-                                   missing.size() == 1 ? "is" : "are", allowed));
+    errors.push_back(formatted("required resource option{} {} {} missing, {}",
+                               missing.size() == 1 ? "" : "s", quoted_list(missing),
+                               missing.size() == 1 ? "is" : "are", allowed));
   }
-  return complaints;
+  return errors;
 }
 
 Result<CibChange> create_resource(const cib::Document& cib, const CreateArguments& arguments,
@@ -433,8 +433,8 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
   }
   CibChange change;
   if (metadata) {
-    Words findings = parameter_complaints(*metadata, arguments.parameters, true);
-    const Words unknown = unknown_operations(*metadata, arguments);
+    Strings findings = parameter_complaints(*metadata, arguments.parameters, true);
+    const Strings unknown = unknown_operations(*metadata, arguments);
     findings.insert(findings.end(), unknown.begin(), unknown.end());
     if (arguments.promotable && !agent::has_action(*metadata, "promote")) {
       findings.push_back(cannot_promote(agent.text(), arguments.id));
@@ -444,12 +444,12 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
                                            ", use --force to override");
     }
     change.warnings = findings;
-    const Words repeated =
+    const Strings repeated =
         repeated_unique_values(cib, arguments.id, agent, *metadata, arguments.parameters);
     change.warnings.insert(change.warnings.end(), repeated.begin(), repeated.end());
   }
   for (const Options* meta : {&arguments.meta, &arguments.clone_meta}) {
-    const Words doubts = doubts_about(cib::OptionOwner::resource, *meta);
+    const Strings doubts = doubts_about(cib::OptionOwner::resource, *meta);
     change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
   }
   if (agent.standard == "stonith" && arguments.clone) {

@@ -39,7 +39,7 @@ struct CreateArguments {
 /// The words after "create": ID AGENT [k=v…] [op NAME k=v…]… [meta k=v…] [clone [ID] k=v… | bundle
 /// ID]. With `future`, as with pcs's --future, "group ID [before|after ID]" is accepted, and a
 /// "meta" after "clone" belongs to the clone.
-Result<CreateArguments> parse_create(const Words& words, bool future = false);
+Result<CreateArguments> parse_create(const Strings& words, bool future = false);
 
 /// `metadata` is nothing when the agent could not be described and --force was given.
 Result<CibChange> create_resource(const cib::Document& cib, const CreateArguments& arguments,
@@ -54,16 +54,16 @@ std::vector<OperationArguments> default_operations(const CreateArguments& argume
 bool provides_unfencing(const model::AgentName& agent, const agent::AgentInfo* metadata);
 
 /// Unknown and missing parameters: one message for each kind, as pcs words them.
-Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
-                           bool complete);
+Strings parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
+                             bool complete);
 /// Required parameters that have no value under their current name or an older one.
-Words missing_parameters(const agent::AgentInfo& metadata, const Options& parameters);
+Strings missing_parameters(const agent::AgentInfo& metadata, const Options& parameters);
 
 /// A warning if another resource of the agent has the same values for all unique parameters in
 /// `parameters` as the resource `id`.
-Words repeated_unique_values(const cib::Document& cib, const std::string& id,
-                             const model::AgentName& agent, const agent::AgentInfo& metadata,
-                             const Options& parameters);
+Strings repeated_unique_values(const cib::Document& cib, const std::string& id,
+                               const model::AgentName& agent, const agent::AgentInfo& metadata,
+                               const Options& parameters);
 
 model::AgentName agent_of(const pugi::xml_node& primitive);
 

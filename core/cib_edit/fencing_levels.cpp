@@ -18,7 +18,7 @@ namespace {
 
 constexpr int kMaxLevels = 9;
 
-/// Whom a fencing-level is for.
+/// The target of a fencing-level.
 struct Target {
   Options attributes;
   std::string name;  ///< the node, the pattern or the attribute

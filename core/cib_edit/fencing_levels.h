@@ -7,7 +7,8 @@
 
 namespace mainstay::cib_edit {
 
-/// What a device of that agent may be given: without what the cluster says itself, with pcmk_*.
+/// The parameters of a device with that agent: with pcmk_*, and without those that the cluster
+/// sets.
 agent::AgentInfo as_device(agent::AgentInfo info);
 
 /// LEVEL TARGET DEVICE…; a target is [node%]NODE, regexp%PATTERN or attrib%NAME=VALUE.

@@ -82,8 +82,8 @@ class NodeCleaner {
               "']") {}
 
   /// Returns the resources that were left out because they may be active on this offline node.
-  Words clean(const Names& wanted, bool everything) {
-    Words kept;
+  Strings clean(const Names& wanted, bool everything) {
+    Strings kept;
     for (const pugi::xml_node history :
          state_.child("lrm").child("lrm_resources").children("lrm_resource")) {
       const std::string id = history.attribute("id").value();
@@ -101,7 +101,7 @@ class NodeCleaner {
   }
 
  private:
-  void clean_fail_counts(const Names& wanted, bool everything, const Words& kept) {
+  void clean_fail_counts(const Names& wanted, bool everything, const Strings& kept) {
     for (const pugi::xml_node set :
          state_.child("transient_attributes").children("instance_attributes")) {
       for (const pugi::xml_node pair : set.children("nvpair")) {
@@ -165,7 +165,7 @@ class NodeCleaner {
 };
 
 void report_cleanup(CibChange& change, const std::string& uname, const Names& wanted,
-                    const Words& kept) {
+                    const Strings& kept) {
   if (!kept.empty()) {
     change.warnings.push_back(formatted("{}, so the operation history was not cleared. {}",
                                         offline_active_text(uname, kept),
@@ -192,7 +192,7 @@ bool Failures::are_of(std::string_view key) const {
   return are_of(key.substr(0, end), Duration(milliseconds));
 }
 
-Result<Failures> parse_failures(const Words& words) {
+Result<Failures> parse_failures(const Strings& words) {
   Failures which;
   for (const std::string& word : words) {
     const auto [name, value] = split_option(word).value_or({"", word});
@@ -238,7 +238,7 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
     if (!node.empty() && node != uname) {
       continue;
     }
-    const Words kept =
+    const Strings kept =
         NodeCleaner(change.edits, state, which, what).clean(wanted, resource.empty());
     report_cleanup(change, uname, wanted, kept);
   }

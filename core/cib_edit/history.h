@@ -21,7 +21,7 @@ struct Failures {
 };
 
 /// "[ID [NODE]] [node=NODE] [operation=NAME [interval=DURATION]]". Errors: bad words.
-Result<Failures> parse_failures(const Words& words);
+Result<Failures> parse_failures(const Strings& words);
 
 enum class Forget {
   failures,  ///< fail counts and failed operations; a history that ends in a failure goes whole

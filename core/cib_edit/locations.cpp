@@ -37,11 +37,11 @@ Result<Subject> subject_of(const cib::Document& cib, const std::string& word, bo
   return fits ? Result<Subject>(Subject{"rsc", value}) : Result<Subject>(fits.error());
 }
 
-/// Takes back what was said of the same resource and node before, and what has that id.
+/// Replaces an earlier constraint for the same resource and node, and one with the same ID.
 void replace_location(CibChange& change, const cib::Document& cib, const Subject& subject,
                       const std::string& node, std::string id, const std::string& score,
                       const Options& options) {
-  // Said twice on one line, it is said once.
+  // A repetition in one command counts once.
   std::erase_if(change.edits, [&](const cib::Edit& edit) {
     return edit.kind == cib::Edit::Kind::create &&
            edit.xml.find(formatted(" id=\"{}\"", id)) != std::string::npos;
@@ -79,7 +79,7 @@ Status check_node(const cib::Document& cib, const std::string& node, bool force)
              : fail(Errc::not_found, no_such_node(node).context + ", use --force to override");
 }
 
-/// What stands before the expression.
+/// The arguments before the expression.
 struct RuleOptions {
   Options options;
   Strings expression;

@@ -31,7 +31,7 @@ Strings found_in(const cib::Document& cib, Finder* find) {
 Strings new_sentences(const cib::Document& cib, const cib::Change& change, Finder* find) {
   cib::Document changed = cib;
   if (!changed.apply(change, {}, WallTime{}) || !check_instance_limits(cib, changed)) {
-    return {};  // whoever applies it says why
+    return {};  // The error is reported when the change is applied.
   }
   Strings fresh = found_in(changed, find);
   if (!fresh.empty()) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a change would make wrong that was not wrong before.
+// The problems that a change would introduce.
 #pragma once
 
 #include "core/cib/document.h"

@@ -16,7 +16,7 @@ Strings active_while_offline(const cib::Document& cib, const std::string& node);
 /// "node1 is offline and 'VIP' may still be active there".
 std::string offline_active_text(const std::string& node, const Strings& resources);
 
-/// The sentence that tells how to prove that an offline node runs nothing.
+/// The sentence that explains how to prove that an offline node runs nothing.
 std::string offline_active_remedy(const std::string& node);
 
 }  // namespace mainstay::cib_edit

@@ -22,7 +22,7 @@ constexpr const char* kCheckLevel = "OCF_CHECK_LEVEL";
 
 /// Mistyped names would be written and never run.
 Status check_operation(const OperationArguments& operation, bool force) {
-  Strings errors = operation_complaints(operation);
+  Strings errors = operation_errors(operation);
   if (!force &&
       !cib::is_one_of(operation.name, {"start", "stop", "monitor", "promote", "demote", "notify",
                                        "migrate_to", "migrate_from", "reload", "reload-agent"})) {
@@ -34,7 +34,7 @@ Status check_operation(const OperationArguments& operation, bool force) {
   return errors.empty() ? Status(Done{}) : fail(Errc::invalid_input, join(errors, "\nError: "));
 }
 
-/// Whatever their roles, operations of one name are told apart by their intervals.
+/// Operations of one name must have different intervals, regardless of their roles.
 Status check_intervals(const std::string& resource, const std::vector<pugi::xml_node>& kept,
                        const std::vector<OperationArguments>& fresh) {
   std::set<std::pair<std::string, Duration>> taken;
@@ -89,7 +89,7 @@ std::string interval_of(const OperationArguments& operation) {
   return operation.name == "monitor" ? "60s" : "0s";
 }
 
-Strings operation_complaints(const OperationArguments& operation) {
+Strings operation_errors(const OperationArguments& operation) {
   Strings errors;
   for (const auto& [name, value] : operation.options) {
     const cib::Option* const option = cib::find_option(cib::OptionOwner::operation, name);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Operations of a resource: how they are asked for, checked and written.
+// Parses, checks and writes the operations of a resource.
 #pragma once
 
 #include <string>
@@ -22,7 +22,7 @@ struct OperationArguments {
 std::string interval_of(const OperationArguments& operation);
 
 /// Names and values of one operation's options, and what does not go together.
-Strings operation_complaints(const OperationArguments& operation);
+Strings operation_errors(const OperationArguments& operation);
 
 /// Appends <op>. An id that was given goes before `id`.
 void append_operation(pugi::xml_node operations, const OperationArguments& operation,

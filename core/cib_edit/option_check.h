@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is to be said of the options that somebody sets.
+// Errors and warnings for the options that a command sets.
 #pragma once
 
 #include <string>

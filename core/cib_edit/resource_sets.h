@@ -17,8 +17,8 @@ namespace mainstay::cib_edit {
 Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, const Strings& args,
                                     bool force);
 
-/// Takes resources out of the constraints that are meant, or of all: a set without resources goes,
-/// and a constraint without sets. Says so in the messages.
+/// Removes resources from the given constraints, or from all. Also removes empty sets, and
+/// constraints without sets. Adds a message for each removal.
 void release_constraints(CibChange& change, const cib::Document& cib, const Strings& resources,
                          const std::function<bool(const pugi::xml_node&)>& is_meant = nullptr);
 

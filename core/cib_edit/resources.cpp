@@ -31,7 +31,7 @@ bool is_kind(const pugi::xml_node& element, std::string_view kind) {
   return kind == element.name();
 }
 
-/// The resources, those of a tag for a tag. `verb`: what is to be done to them.
+/// The named resources, with tags expanded. `verb` names the action in errors.
 Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, const Strings& ids,
                                                     const std::string& verb) {
   if (ids.empty()) {
@@ -306,7 +306,7 @@ Result<CibChange> delete_resources(const cib::Document& cib, const Strings& ids)
   }
   CibChange change;
   change.warnings = loss_of_fencing(cib, ids);
-  std::optional<cib::Document> rest;  // what the earlier deletions have left
+  std::optional<cib::Document> rest;  // the CIB after the earlier deletions
   for (const std::string& id : ids) {
     const auto one = delete_resource(rest ? *rest : cib, id);
     if (!one) {

@@ -11,7 +11,7 @@
 
 namespace mainstay::cib_edit {
 
-/// What an expression may be about, besides times.
+/// The subjects that an expression may have, besides times.
 struct RuleSubjects {
   bool nodes = false;  ///< their attributes
   bool agents = false;

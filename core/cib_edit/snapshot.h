@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a command knows when it begins.
+// The state that a command reads when it begins.
 #pragma once
 
 #include <optional>
@@ -14,15 +14,15 @@ namespace mainstay::cib_edit {
 struct Snapshot {
   cib::Document cib;
   std::optional<ipc::ClusterStatus> cluster = {};  ///< nothing: the CIB is a file's
-  std::string host = {};                           ///< where it was asked
+  std::string host = {};                           ///< the node that was queried
   LocalTime now = {};
 };
 
-/// When the cluster was as it is shown. A file may say so: the failures and rules of then are
+/// The time of the snapshot. A file may record it, so that the failures and rules of that time are
 /// explained.
 LocalTime moment_of(const Snapshot& snapshot);
 
-/// A file says itself what the daemon says of a cluster.
+/// From the daemon, or derived from a file.
 ipc::ClusterStatus cluster_of(const Snapshot& snapshot);
 
 /// The node that is meant where none is named.

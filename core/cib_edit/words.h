@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Ids and times of day, as commands take and say them.
+// IDs and times of day, as commands parse and print them.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@
 
 namespace mainstay::cib_edit {
 
-/// An XML id as the CIB's schema wants it. `what` names it in the message ("resource name").
+/// Checks an XML ID against the CIB's schema. `what` names it in the message ("resource name").
 Status check_id(const std::string& id, const std::string& what);
 
 /// Joins the indented lines of each pcs-style warning into sentences, for output that has no line

@@ -222,12 +222,12 @@ Result<Loaded> load_newest(Files& files, const std::string& directory) {
   if (!has_newest && past->empty()) {
     return Loaded();
   }
-  std::string complaints = has_newest ? path + ": " + found.error().context : "";
+  std::string errors = has_newest ? path + ": " + found.error().context : "";
   for (auto old = past->begin(); old != past->end() && !found; ++old) {
     path = old->path;
     found = load_generation(files, path);
     if (!found) {
-      complaints += (complaints.empty() ? "" : "; ") + path + ": " + found.error().context;
+      errors += (errors.empty() ? "" : "; ") + path + ": " + found.error().context;
     }
   }
   const auto checkpoint = found ? std::optional(found->document.version()) : std::nullopt;
@@ -238,16 +238,16 @@ Result<Loaded> load_newest(Files& files, const std::string& directory) {
   if (found) {
     const std::string version = found->document.version().text();
     found->notices.push_back(
-        complaints.empty()
+        errors.empty()
             ? formatted("{} is missing. Using {} (version {}) instead", directory + "/" + kNewest,
                         path, version)
             : formatted("The configuration on disk is damaged. Using {} (version {}) instead. "
                         "Damaged files: {}",
-                        path, version, complaints));
+                        path, version, errors));
     return found;
   }
   return fail(Errc::corrupt, "cannot load the configuration: no valid CIB file in " + directory +
-                                 " (" + complaints +
+                                 " (" + errors +
                                  "). Restore a file from another node or from a backup, or move "
                                  "the files away to start with an empty configuration");
 }

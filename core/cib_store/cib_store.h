@@ -31,14 +31,14 @@ Status write_generation(Files& files, const std::string& directory, std::string_
 /// Otherwise this does not wait for the disk.
 Status complete_write(Files& files, const std::string& directory);
 
-/// The text as load_newest() wants it, for who brings a configuration to a host by other means.
+/// The text in the format of load_newest(), for a configuration that is copied to a node directly.
 std::string with_digest(std::string_view text);
 
 struct Loaded {
   cib::Document document;
   cib::Accepted accepted;
   std::vector<std::string>
-      notices;  ///< what an operator must know: damaged files, an older one used
+      notices;  ///< for the administrator: damaged files, or the use of an older one
 };
 
 /// Whether the configuration was last used by a cluster of several nodes. A standalone node notes

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What agents there are and what they say of themselves, asked of mainstay-agent-host.
+// The installed agents and their metadata, from mainstay-agent-host.
 #pragma once
 
 #include <string>
@@ -20,8 +20,7 @@ class AgentDescriptions {
   /// Names of all agents, sorted. Fails if the list would be incomplete, unless `wanted` shows that
   /// only scripts matter: it is the beginning of the names that the caller uses, such as "ocf:".
   Result<std::vector<std::string>> list(std::string_view wanted = {}) const;
-  /// What the agent says of itself. Errors: "Agent 'X' is not installed or does not provide valid
-  /// metadata: …".
+  /// Errors: "Agent 'X' is not installed or does not provide valid metadata: …".
   Result<agent::AgentInfo> metadata(const model::AgentName& name) const;
   /// The same, and what else the cluster reads of a fencing device.
   Result<agent::AgentInfo> describe(const model::AgentName& name) const;

@@ -42,14 +42,13 @@ class CibAccess {
   /// Of the cluster: while its node is joining, this waits for some seconds.
   /// Only a snapshot with the default `query` may be used for a change.
   Result<Snapshot> load(const ipc::QueryStatus& query = {}) const;
-  /// What there is at this moment.
+  /// The current state.
   Result<Snapshot> load_now(const ipc::QueryStatus& query = {}) const;
   /// The only way to send edits. Applies the change that `build` makes from `read`, on the
   /// condition that the configuration is still the one that was read. If another change came first,
   /// reads again and rebuilds, after a short random pause. Returns the change that was applied.
-  /// `once`: as ipc::ChangeCib's; a file knows no such keys.
-  /// Errors: those of `build`, of check_instance_limits() and of the daemon; Errc::conflict after
-  /// kMaxChangeAttempts lost races.
+  /// `once`: as in ipc::ChangeCib; ignored for a file. Errors: those of `build`, of
+  /// check_instance_limits() and of the daemon; Errc::conflict after kMaxChangeAttempts lost races.
   Result<CibChange> change(const Snapshot& read, const ChangeBuilder& build,
                            const std::string& once = {}) const;
   /// The same, starting from the current CIB.
@@ -71,11 +70,11 @@ class CibAccess {
   /// Returns when the operation has succeeded or failed.
   Status fence(const ipc::FenceNode& request) const;
   Status confirm_fenced(const std::string& node, const char* client = kClient) const;
-  /// Past fencings of a node; empty: of all.
+  /// Clears the fencing history of a node, or of all nodes if `node` is empty.
   Status forget_fencings(const std::string& node) const;
   /// How long the monitors of this node take.
   Result<std::vector<model::MonitorTimes>> monitor_times() const;
-  /// Returns when nothing is planned or in flight any more; the text says what is blocked.
+  /// Returns when no action is planned or in flight. The text lists the blocked actions.
   Result<std::string> await_idle(std::optional<Duration> timeout, int interrupt = -1) const;
 
  private:

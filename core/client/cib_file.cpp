@@ -16,8 +16,6 @@
 namespace mainstay::cli {
 namespace {
 
-constexpr std::size_t kMost = kMostInFile;
-
 /// Several streams, one after the other, are one text: parallel compressors write those.
 Result<std::string> decompress(std::string packed, const std::string& path) {
   std::string text;
@@ -27,7 +25,7 @@ Result<std::string> decompress(std::string packed, const std::string& path) {
   stream.avail_in = static_cast<unsigned>(packed.size());
   while (stream.avail_in > 0) {
     int state = BZ2_bzDecompressInit(&stream, 0, 0);
-    while (state == BZ_OK && text.size() <= kMost) {
+    while (state == BZ_OK && text.size() <= kMaxFileSize) {
       stream.next_out = piece.data();
       stream.avail_out = static_cast<unsigned>(piece.size());
       state = BZ2_bzDecompress(&stream);
@@ -38,8 +36,9 @@ Result<std::string> decompress(std::string packed, const std::string& path) {
       }
     }
     BZ2_bzDecompressEnd(&stream);
-    if (text.size() > kMost) {
-      return fail(Errc::limit_exceeded, path + " exceeds the limit of " + std::to_string(kMost) +
+    if (text.size() > kMaxFileSize) {
+      return fail(Errc::limit_exceeded, path + " exceeds the limit of " +
+                                            std::to_string(kMaxFileSize) +
                                             " bytes when decompressed");
     }
     if (state != BZ_STREAM_END) {
@@ -67,7 +66,7 @@ void append_utf8(std::string& text, char32_t point) {
   }
 }
 
-/// What some editors save as "Unicode". It begins with a mark that tells the order of its bytes.
+/// Some editors save UTF-16 as "Unicode". It begins with a byte order mark.
 std::string from_utf16(const std::string& text) {
   const bool little = text[0] == '\xFF';
   const auto unit_at = [&](std::size_t place) -> char32_t {
@@ -84,7 +83,7 @@ std::string from_utf16(const std::string& text) {
     }
     append_utf8(converted, point);
   }
-  // The first line may say that it is UTF-16.
+  // The XML declaration may name UTF-16.
   const std::size_t end = converted.starts_with("<?xml") ? converted.find("?>") : std::string::npos;
   return end == std::string::npos ? converted : converted.substr(end + 2);
 }
@@ -92,7 +91,7 @@ std::string from_utf16(const std::string& text) {
 }  // namespace
 
 Result<std::string> read_cib_text(const std::string& path) {
-  auto text = read_file(path, kMost);
+  auto text = read_file(path, kMaxFileSize);
   if (text && (text->starts_with("\xFF\xFE") || text->starts_with("\xFE\xFF"))) {
     return from_utf16(*text);
   }
@@ -102,7 +101,7 @@ Result<std::string> read_cib_text(const std::string& path) {
 Result<cib::Document> read_cib_file(const std::string& path) {
   std::error_code unknown;
   const std::uintmax_t size = std::filesystem::file_size(path, unknown);
-  if (!unknown && size <= kMost) {
+  if (!unknown && size <= kMaxFileSize) {
     constexpr std::uintmax_t kTextTreeAndPlan = 6;  // times the text, for large clusters
     expect_memory(kTextTreeAndPlan * size);
   }

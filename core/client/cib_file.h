@@ -10,10 +10,10 @@
 namespace mainstay::cli {
 
 /// Bytes. 10,000 resources on 32 nodes with their history are 137 MB.
-inline constexpr std::size_t kMostInFile = cib::Document::kMaxBytes;
+inline constexpr std::size_t kMaxFileSize = cib::Document::kMaxBytes;
 
 /// Reads what is in it; "-" is the standard input. Errors name the file; Errc::invalid_input: it is
-/// damaged, Errc::limit_exceeded: larger than kMostInFile. Blocks.
+/// damaged, Errc::limit_exceeded: larger than kMaxFileSize. Blocks.
 Result<std::string> read_cib_text(const std::string& path);
 /// The same, parsed. Errc::invalid_input: it was read and holds no CIB.
 Result<cib::Document> read_cib_file(const std::string& path);

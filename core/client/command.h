@@ -31,7 +31,7 @@ struct OptionSpec {
   Kind kind = Kind::value;
 };
 
-/// What was said to a command.
+/// The arguments and options of a command.
 struct CommandArgs {
   Strings args;     ///< that belong to no switch
   Options options;  ///< "group" → "web"; a flag has "true"
@@ -45,7 +45,7 @@ struct CommandArgs {
   }
 };
 
-/// What a command comes to: a text to be shown, or a change that is still to be made.
+/// A text to print, or a change to apply.
 using CommandResult = std::variant<std::string, CibChange>;
 
 template <class T>

@@ -10,14 +10,14 @@
 
 namespace mainstay::cli {
 
-std::string read_hidden(const std::string& question) {
+std::string read_hidden(const std::string& prompt) {
   termios usual{};
   const bool is_terminal = ::tcgetattr(STDIN_FILENO, &usual) == 0;
   if (is_terminal) {
     termios silent = usual;
     silent.c_lflag &= ~static_cast<tcflag_t>(ECHO);
     ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &silent);
-    print_notice(question + ":");
+    print_notice(prompt + ":");
   }
   std::string line;
   std::getline(std::cin, line);

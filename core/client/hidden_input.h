@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is typed without being shown.
+// Input without an echo.
 #pragma once
 
 #include <string>
 
 namespace mainstay::cli {
 
-/// One line of stdin. A terminal is asked with `question`, and does not show the answer.
-std::string read_hidden(const std::string& question);
+/// Reads one line of stdin. On a terminal, prints `prompt` and hides the input.
+std::string read_hidden(const std::string& prompt);
 
 }  // namespace mainstay::cli

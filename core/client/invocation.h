@@ -34,15 +34,15 @@ struct Invocation : CommandArgs {
   }
 };
 
-/// Runs a program that says itself what it did and what went wrong; kDone or kFailed.
+/// Runs a program that prints its own output and errors. Returns kDone or kFailed.
 int run_program(const Strings& args);
 
 /// Applies the change that `build` makes (see CibAccess::change), then prints its warnings and
 /// messages. Waits for the cluster if --wait was given. Returns the exit code.
 int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build);
 
-/// With --wait: waits until the cluster has nothing left to do, and tells what became of the
-/// resources; kFailed where that is not what was expected.
+/// With --wait, waits until the cluster is idle and prints the states of the resources. Returns
+/// kFailed if they are not as expected.
 int await_outcome(const Invocation& invocation,
                   const std::vector<cib_edit::Expectation>& expected = {});
 

@@ -12,8 +12,8 @@
 
 namespace mainstay::cli {
 
-inline constexpr int kOtherVersion = 3;  ///< exit code: than --if-version wants
-inline constexpr int kOtherPlan = 4;     ///< exit code: than --if-plan wants
+inline constexpr int kOtherVersion = 3;  ///< the exit code if --if-version does not match
+inline constexpr int kOtherPlan = 4;     ///< the exit code if --if-plan does not match
 
 inline constexpr OptionSpec kPlanOption{"--plan",
                                         "Dry run: show the actions that the command would cause, "
@@ -37,7 +37,7 @@ void add_conditions(Grammar grammar, Invocation& invocation);
 
 bool is_only_planned(const Invocation& invocation);
 
-/// The exit code, all being told, if `change`, built from `at`, is not to be made.
+/// If `change`, built from `at`, must not be applied, prints the reason and returns the exit code.
 /// apply_as_agreed() checks this; so does a command that changes something else first.
 std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
                                const CibChange& change, const forecast::Assumptions& events = {});
@@ -50,7 +50,7 @@ std::optional<int> look_before(const Invocation& invocation, const forecast::Ass
 std::optional<int> check_conditions(const Invocation& invocation, const Snapshot& at,
                                     const std::function<Result<report::ChangePlan>()>& make_plan);
 
-/// The exit code, all being told, if the key of --once has been used.
+/// If the key of --once has been used, reports that and returns the exit code.
 std::optional<int> look_for_repetition(const Invocation& invocation);
 
 struct AgreedChange {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Commands that mainstay-session runs for somebody who is not at this host.
+// Commands that mainstay-session runs for a remote user.
 #pragma once
 
 #include "core/client/command.h"
@@ -7,11 +7,11 @@
 
 namespace mainstay::cli {
 
-/// Then errors are told with the numbers of our codes, and a change with its version.
+/// Errors are then printed with their numeric codes, and a change with its version.
 bool is_remote_session();
 
-/// Whether it asks or changes the cluster alone. Files, agents' actions and other hosts are for who
-/// is at a host.
+/// Whether it only queries or changes the cluster. Access to files, agents' actions and other hosts
+/// requires a local login.
 bool is_allowed_remotely(const Command& command, const Invocation& invocation);
 
 }  // namespace mainstay::cli

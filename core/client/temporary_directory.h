@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A folder that only this user sees and that goes with the object.
+// A private directory that is removed with the object.
 #pragma once
 
 #include <string>
@@ -12,7 +12,7 @@ class TemporaryDirectory {
   ~TemporaryDirectory();
   TemporaryDirectory(const TemporaryDirectory&) = delete;
   TemporaryDirectory& operator=(const TemporaryDirectory&) = delete;
-  /// Empty if there is none: the disk is full, or nobody may write there.
+  /// Empty if it could not be created, because the disk is full or not writable.
   const std::string& path() const { return path_; }
 
  private:

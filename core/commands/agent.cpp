@@ -83,14 +83,15 @@ int report(const Invocation& invocation, const TestedAgent& agent) {
 }
 
 int test_agent(const Invocation& invocation) {
-  const Words& words = invocation.args;
+  const Strings& words = invocation.args;
   if (words.empty()) {
     return print_usage_error("'agent test' requires an agent name, a plugin file or a script file");
   }
   const auto second = std::find(words.begin() + 1, words.end(), "second");
-  const auto parameters = parse_options(Words(words.begin() + 1, second));
-  const auto others = second == words.end() ? Result<Options>(Options{})
-                                            : parse_options(Words(std::next(second), words.end()));
+  const auto parameters = parse_options(Strings(words.begin() + 1, second));
+  const auto others = second == words.end()
+                          ? Result<Options>(Options{})
+                          : parse_options(Strings(std::next(second), words.end()));
   for (const auto* options : {&parameters, &others}) {
     if (!*options) {
       return print_error(options->error());

@@ -37,9 +37,9 @@ int describe_agent(const Invocation& invocation) {
   if (!info) {
     return print_error(info.error());
   }
-  const agent::AgentInfo told = agent::in_language(*info, language());
-  print(invocation.has("json") ? description_json(told, name->text())
-                               : description_text(told, name->text()));
+  const agent::AgentInfo translated = agent::in_language(*info, language());
+  print(invocation.has("json") ? description_json(translated, name->text())
+                               : description_text(translated, name->text()));
   return kDone;
 }
 
@@ -64,7 +64,7 @@ std::set<std::string> services_of(const std::vector<std::string>& names) {
   return services;
 }
 
-/// All that `resource describe` knows, fence agents too.
+/// All agents that `resource describe` accepts, including fence agents.
 int list_unlisted(const Invocation& invocation) {
   const auto names = invocation.agents().list();
   if (!names) {
@@ -83,7 +83,7 @@ int list_agents(const Invocation& invocation) {
     return print_error(names.error());
   }
   const std::string filter = invocation.args.empty() ? "" : invocation.args[0];
-  // Every service has another name already: only who asks for these wants to see them.
+  // Every service also has another name, so these are listed only on request.
   if (filter.starts_with("service")) {
     const std::set<std::string> services = services_of(*names);
     names->insert(names->end(), services.begin(), services.end());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What `attribute` and `utilization` have in common.
+// Shared parts of `attribute` and `utilization`.
 #pragma once
 
 #include "core/cib_edit/attributes.h"

@@ -52,7 +52,7 @@ int with_booth(const Invocation& invocation) {
   return plain ? kBody(invocation, booth) : print_usage_error(plain.error().context);
 }
 
-/// Of its key, in Booth's folder; empty: it has none there.
+/// The name of its key in Booth's directory. Empty if it has none there.
 std::string key_file_of(const std::string& conf) {
   const std::string path = booth_key_path(conf);
   const std::string name = std::filesystem::path(path).filename();
@@ -278,7 +278,7 @@ int create_site(const Invocation& invocation, const Booth& booth) {
   return snapshot ? execute(invocation, *snapshot, build) : print_error(snapshot.error());
 }
 
-/// What `resource delete` or `restart` does, to its daemon and perhaps to its address.
+/// Applies `resource delete` or `restart` to its daemon, and possibly to its address.
 int for_site(const Invocation& invocation, const Booth& booth, const char* command,
              bool with_address) {
   const auto snapshot = invocation.cib().load();
@@ -334,7 +334,7 @@ int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
 int for_arbitrator(const Booth& booth, Strings systemctl) {
   systemctl.insert(systemctl.begin(), "systemctl");
   systemctl.push_back(booth.unit());
-  const auto conf = booth.conf();  // without it the unit does nothing, and says nothing
+  const auto conf = booth.conf();  // Without it, the unit silently does nothing.
   return conf ? run_program(systemctl) : print_error(conf.error());
 }
 int start_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {

@@ -57,15 +57,15 @@ int run_check(const Invocation& invocation) {
 Result<std::string> facts_about(const Invocation& invocation, const std::string& topic,
                                 const std::string& argument) {
   if (topic == "host") {
-    const auto question = operations::from_wire<operations::HostQuestion>(argument);
-    return question ? Result<std::string>(to_wire(inspect_host(*question))) : question.error();
+    const auto query = operations::from_wire<operations::HostQuery>(argument);
+    return query ? Result<std::string>(to_wire(inspect_host(*query))) : query.error();
   }
   if (topic == "latency") {
     return local_latency(invocation, argument);
   }
   if (topic == "ports") {
-    const auto question = operations::from_wire<operations::PortQuestion>(argument);
-    const auto facts = question ? probe_ports(*question) : question.error();
+    const auto query = operations::from_wire<operations::PortQuery>(argument);
+    const auto facts = query ? probe_ports(*query) : query.error();
     return facts ? Result<std::string>(to_wire(*facts)) : facts.error();
   }
   return to_wire(topic == "device" ? inspect_device(invocation, argument)

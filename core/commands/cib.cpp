@@ -63,7 +63,7 @@ bool is_older(const cib::Version& one, const cib::Version& other) {
   return std::pair(one.admin_epoch, one.epoch) < std::pair(other.admin_epoch, other.epoch);
 }
 
-/// What was saved as the configuration or a section alone lacks the lines around it.
+/// A saved configuration or section lacks the enclosing elements.
 Result<cib::Document> parse_saved(Result<std::string> text, const std::string& file,
                                   const std::string& scope) {
   if (!text) {
@@ -79,7 +79,7 @@ Result<cib::Document> parse_saved(Result<std::string> text, const std::string& f
   return cib_edit::parse_replacement(*text, file, scope);
 }
 
-/// What others have changed since `original` was saved stays.
+/// Keeps the changes that others have made since `original` was saved.
 Status push_difference(const CibAccess& access, cib::Document changed, const std::string& original,
                        const std::string& scope) {
   const auto before = parse_saved(read_cib_text(original), original, scope);
@@ -215,7 +215,7 @@ int save(const Invocation& invocation) {
   return written ? kDone : print_error(written.error());
 }
 
-/// What an editor leaves is pushed; what cannot be is kept in this file.
+/// Pushes the edited file. If that fails, the file is kept.
 int edit(const Invocation& invocation) {
   constexpr const char* kKept = "cib.edited.xml";
   const TemporaryDirectory directory;

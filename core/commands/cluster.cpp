@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `mainstay cluster …`, `host`, `pcsd`, `status` and `quorum`: most of them ask more than a CIB.
+// `mainstay cluster …`, `host`, `pcsd`, `status` and `quorum`. Most of them need more than a CIB.
 #include <algorithm>
 #include <array>
 

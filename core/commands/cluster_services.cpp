@@ -17,8 +17,8 @@
 namespace mainstay::cli {
 namespace {
 
-/// Every node of the cluster. Without a nodelist corosync finds its hosts by multicast, and only a
-/// running cluster knows them.
+/// Every node of the cluster. Without a nodelist, corosync finds its nodes by multicast, and only a
+/// running cluster can list them.
 Result<Strings> all_hosts(const Invocation& invocation) {
   const auto conf = configured_cluster();
   if (!conf) {
@@ -53,7 +53,7 @@ bool is_here_alone(const Strings& nodes) {
   return nodes.size() == 1 && is_this_host(nodes[0]);
 }
 
-/// `make` says what is to be done on them, unless `may_proceed` declines.
+/// Runs the procedure from `make` on them, unless `may_proceed` refuses.
 int on_hosts(const Invocation& invocation, Procedure (*make)(const Strings&),
              bool (*may_proceed)(const Invocation&, const Strings&) = nullptr) {
   const auto nodes = hosts_of(invocation);

@@ -37,7 +37,7 @@ using corosync_conf::ConfNode;
 using corosync_conf::ConfSection;
 using corosync_conf::CorosyncConf;
 
-constexpr std::size_t kLongestKey = 4096;  // bytes; corosync's own have 128 or 256
+constexpr std::size_t kMaxKeySize = 4096;  // bytes; corosync's own have 128 or 256
 
 HostFile key_file(std::string key) {
   return {"corosync authkey", corosync_conf::kAuthkeyPath, 0400, std::move(key)};
@@ -128,7 +128,7 @@ Status put_link(ConfSection& conf, int next, const Strings& args) {
   return update_link(conf, link, options);
 }
 
-/// What stands behind the nodes: further links, "transport knet … link … totem …".
+/// The arguments after the nodes: further links, "transport knet … link … totem …".
 Status put_requested_options(ConfSection& conf, const std::vector<Strings>& more_links,
                              const std::vector<corosync_conf::KeywordArgs>& parts) {
   for (const Strings& link : more_links) {
@@ -170,8 +170,7 @@ Result<CorosyncConf> requested_cluster(const Invocation& invocation, Strings arg
   return conf;
 }
 
-/// Whether there is such a file, and not just the one that came with the package. What cannot be
-/// read is somebody's.
+/// Whether the file exists and is not the package's example. An invalid file counts as a cluster's.
 bool is_of_a_cluster(const std::string& corosync_conf) {
   if (corosync_conf.find_first_not_of(" \t\r\n") == std::string::npos) {
     return false;
@@ -180,7 +179,7 @@ bool is_of_a_cluster(const std::string& corosync_conf) {
   return !conf || !corosync_conf::is_packaged_example(*conf);
 }
 
-/// Names of hosts that are in a cluster, or the hosts' errors told.
+/// The hosts that are in a cluster. None after errors, which are printed.
 std::optional<Strings> busy_hosts(const Strings& nodes, Way way) {
   const auto outcomes = do_everywhere(nodes, NodeCommand{"show-conf"}, {}, way);
   if (!all_well(outcomes, "unable to communicate")) {
@@ -195,7 +194,7 @@ std::optional<Strings> busy_hosts(const Strings& nodes, Way way) {
   return busy;
 }
 
-/// False, with the reason told: they are in a cluster, and --force was not given.
+/// Prints the reason and returns false if they are in a cluster and --force was not given.
 bool are_free(const Strings& nodes, bool force, Way way) {
   const auto busy = busy_hosts(nodes, way);
   if (!busy) {
@@ -388,7 +387,7 @@ Strings running_first(Strings nodes) {
   return nodes;
 }
 
-/// Only a running cluster knows where resources are active.
+/// Only a running cluster can report where resources are active.
 Status check_removal(const Invocation& invocation, const Strings& nodes) {
   const auto snapshot = CibAccess(invocation.socket, "").load_now();
   if (!snapshot || invocation.force) {
@@ -443,7 +442,7 @@ int add_node(const Invocation& invocation) {
   if (const Status added = corosync_conf::add_node(*changed, name, *addresses); !added) {
     return print_error(added.error());
   }
-  auto key = read_file(corosync_conf::kAuthkeyPath, kLongestKey);
+  auto key = read_file(corosync_conf::kAuthkeyPath, kMaxKeySize);
   if (!key) {
     return print_error(key.error());
   }
@@ -539,7 +538,7 @@ int change_key(const Invocation& invocation) {
     return print_usage_error(
         "'cluster authkey' requires the arguments 'corosync [FILE]' or 'remote [NODE]…'");
   }
-  auto key = args.size() == 2 ? read_file(args[1], kLongestKey) : corosync_conf::make_authkey();
+  auto key = args.size() == 2 ? read_file(args[1], kMaxKeySize) : corosync_conf::make_authkey();
   if (!key) {
     return print_error(key.error());
   }

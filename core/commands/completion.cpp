@@ -75,7 +75,7 @@ void add_options_of(cib::OptionOwner owner, const std::string& typed, Strings& f
   }
 }
 
-/// By what the help says may follow.
+/// Derives the completions from the syntax in the help.
 void add_arguments_of(const Command& command, const Snapshot& at, const std::string& typed,
                       Strings& found) {
   const std::string_view may_follow = command.args;
@@ -139,8 +139,9 @@ std::optional<std::size_t> agent_position(const Command& command) {
 }
 
 /// Returns false if the cursor is not at an agent or among its parameters.
-bool add_agent_words(const Command& command, const Snapshot& at, const AgentLookup& agents,
-                     bool is_fencing, Strings args, const std::string& typed, Strings& found) {
+bool add_agent_completions(const Command& command, const Snapshot& at, const AgentLookup& agents,
+                           bool is_fencing, Strings args, const std::string& typed,
+                           Strings& found) {
   // Parameters end at the first keyword, such as "op" or "meta".
   std::erase_if(args, [](const std::string& word) { return word.find('=') != std::string::npos; });
   const auto position = agent_position(command);
@@ -190,7 +191,7 @@ Strings completions(const Snapshot& at, const AgentLookup& agents, const std::st
   const Command* const command = take_command(args);
   Strings found;
   if (command == nullptr && !args.empty() && !args.front().starts_with('-')) {
-    return found;  // nobody knows what that is
+    return found;  // The argument is unknown.
   }
   const auto offer = [&](std::span<const Command> level) {
     for (const Command& each : level) {
@@ -207,7 +208,7 @@ Strings completions(const Snapshot& at, const AgentLookup& agents, const std::st
   if (command != nullptr && typed.starts_with('-')) {
     add_options_of(*command, found);
   } else if (command != nullptr &&
-             !add_agent_words(*command, at, agents, is_fencing, args, typed, found)) {
+             !add_agent_completions(*command, at, agents, is_fencing, args, typed, found)) {
     add_arguments_of(*command, at, typed, found);
   }
   std::erase_if(found, [&](const std::string& word) { return !word.starts_with(typed); });

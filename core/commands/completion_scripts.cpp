@@ -45,7 +45,7 @@ int complete(const Invocation& invocation) {
     return kDone;
   }
   const auto known =
-      invocation.cib().load_now();  // nothing of the cluster where it cannot be asked
+      invocation.cib().load_now();  // No completions from the cluster if it is unreachable.
   const AgentDescriptions agents = invocation.agents();
   const AgentLookup lookup{.names = [&] { return agents.list("ocf").value_or({}); },
                            .describe = [&](const std::string& agent) -> Result<agent::AgentInfo> {

@@ -221,7 +221,7 @@ int collect_report(const Invocation& invocation) {
   Files files;
   for (const auto& outcome : outcomes) {
     const auto reported = outcome.error ? Result<Files>(*outcome.error) : unpack(outcome.output);
-    if (!reported) {  // the others' reports are what tells why
+    if (!reported) {  // The reports of the other nodes show the cause.
       print_warning(reported.error().context);
       files[outcome.host + "/unreachable.txt"] = reported.error().context + "\n";
       continue;

@@ -158,7 +158,7 @@ constexpr auto kFull =
                                {"--all", "Also show expired constraints", OptionSpec::Kind::flag},
                                kOutputFormat});
 
-constexpr const char* kSetWords =
+constexpr const char* kSetSyntax =
     "RESOURCE… [sequential=true|false] [require-all=true|false] [action=ACTION] [role=ROLE] "
     "[set RESOURCE…]… [setoptions NAME=VALUE…]";
 constexpr auto kLocationVerbs = command_table({
@@ -190,7 +190,7 @@ constexpr auto kOrderVerbs = command_table({
      .text = "Create an ordering constraint between resource sets\n"
              "Each further 'set' begins another resource set. Options after 'setoptions' apply to "
              "the whole constraint.",
-     .args = kSetWords,
+     .args = kSetSyntax,
      .example = "mainstay constraint order set VIP db-clone sequential=false set Web",
      .run = make_order_set},
     {.names = "remove,delete",
@@ -216,7 +216,7 @@ constexpr auto kColocationVerbs = command_table({
      .text = "Create a colocation constraint between resource sets\n"
              "Each further 'set' begins another resource set. Options after 'setoptions' apply to "
              "the whole constraint.",
-     .args = kSetWords,
+     .args = kSetSyntax,
      .example = "mainstay constraint colocation set VIP Web setoptions score=INFINITY",
      .run = make_colocation_set},
     {.names = "remove,delete",
@@ -241,7 +241,7 @@ constexpr auto kTicketCommands = command_table({
      .text = "Create a ticket constraint for resource sets\n"
              "Each further 'set' begins another resource set. Options after 'setoptions' apply to "
              "the whole constraint and must include ticket=TICKET.",
-     .args = kSetWords,
+     .args = kSetSyntax,
      .example = "mainstay constraint ticket set VIP Web setoptions ticket=web-ticket",
      .run = make_ticket_set},
     {.names = "remove,delete",

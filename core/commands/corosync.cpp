@@ -163,7 +163,7 @@ int link_update(const Invocation& invocation) {
                            });
 }
 
-/// With -f, nobody expects a change of the real cluster.
+/// With -f, the user expects no change of the real cluster.
 Error no_cib_file() {
   return fail(Errc::unsupported, "Specified option '-f' is not supported in this command");
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What corosync.conf says, for people, as JSON with the members that pcs's has, and as the command
-// that would set up the same cluster.
+// Shows corosync.conf as text, as JSON with the keys of pcs, and as the command that would set up
+// the same cluster.
 #pragma once
 
 #include <string>

@@ -51,7 +51,7 @@ int show_sites(const Invocation& /*invocation*/) {
   return sites ? kDone : print_error(sites.error());
 }
 
-/// As the first of its hosts tells it that can.
+/// Prints the output of the site's first node that responds.
 bool show_site(const char* where, const Site& site, const NodeCommand& order) {
   print(formatted("--- {} cluster - {} site ---\n", where, site.role));
   const auto outcomes = do_everywhere(site.hosts, order);

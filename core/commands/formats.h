@@ -23,7 +23,7 @@ struct Formats {
   Text json;
 };
 
-/// In the one that was asked for.
+/// In the requested format.
 Result<CommandResult> in_format(const CommandArgs& request, const Formats& formats);
 
 }  // namespace mainstay::cli

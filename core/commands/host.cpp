@@ -46,7 +46,7 @@ Result<std::string> password_for(const Invocation& invocation, const std::string
   return read_hidden("Password for " + user);
 }
 
-/// Tells what is wrong where; true if nothing is.
+/// Prints the error of each host. True if there is none.
 bool all_answer(const std::vector<HostResponse>& responses) {
   bool well = true;
   for (const HostResponse& response : responses) {
@@ -58,8 +58,8 @@ bool all_answer(const std::vector<HostResponse>& responses) {
   return well;
 }
 
-/// "HOST [addr=ADDRESS[:PORT]]…". They ask for the keys that the hosts show now, before anything
-/// is told to them.
+/// "HOST [addr=ADDRESS[:PORT]]…". The requests require the keys that the hosts present now, before
+/// anything is sent to them.
 Result<std::vector<HostRequest>> with_keys(const Strings& args, const KnownHosts& known,
                                            bool replace) {
   constexpr std::string_view kAddress = "addr=";
@@ -80,7 +80,7 @@ Result<std::vector<HostRequest>> with_keys(const Strings& args, const KnownHosts
 
 /// Each that lets this host manage it is known from now on.
 int log_in_everywhere(const std::vector<HostRequest>& requests, KnownHosts known) {
-  const std::vector<HostResponse> responses = ask_gates(requests, kAuthTimeout);
+  const std::vector<HostResponse> responses = query_api_servers(requests, kAuthTimeout);
   bool well = all_answer(responses);
   for (std::size_t i = 0; i < requests.size(); ++i) {
     const std::string& host = requests[i].host;
@@ -123,7 +123,7 @@ int auth(const Invocation& invocation) {
   const bool is_invited = invocation.has("code");
   const auto invitation = is_invited ? api::parse_invitation(invocation.value_of("code"))
                                      : Result<api::Invitation>(api::Invitation{});
-  // An invitation tells the key: what was known of an earlier installation does not matter then.
+  // An invitation names the key, so the key of an earlier installation is ignored.
   auto command_args =
       invitation ? with_keys(invocation.args.empty() ? hosts_of_cluster() : invocation.args, *known,
                              invocation.has("replace") || is_invited)
@@ -133,7 +133,7 @@ int auth(const Invocation& invocation) {
                                           : command_args.error().context);
   }
   std::vector<HostRequest>& requests = *command_args;
-  const std::vector<HostResponse> shown = ask_gates(requests, kAuthTimeout);
+  const std::vector<HostResponse> shown = query_api_servers(requests, kAuthTimeout);
   if (!all_answer(shown)) {
     return kFailed;
   }
@@ -174,8 +174,8 @@ int invite(const Invocation& invocation) {
   if (!own) {
     return print_error(own.error());
   }
-  // Whoever comes must be let in by this host's gate.
-  if (!all_answer(ask_gates({{.host = "localhost", .keys = {*own}}}))) {
+  // The invited host must reach the API server of this one.
+  if (!all_answer(query_api_servers({{.host = "localhost", .keys = {*own}}}))) {
     return kFailed;
   }
   const auto now = std::chrono::steady_clock::now().time_since_epoch();

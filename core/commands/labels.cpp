@@ -235,16 +235,16 @@ Result<CommandResult> remove_recipients(const Snapshot& at, const CommandArgs& r
              : answer(cib_edit::delete_alert_parts(at.cib, "recipient", request.args));
 }
 
-constexpr const char* kAlertWords =
+constexpr const char* kAlertSyntax =
     "path=PATH [id=ID] [description=TEXT] [options NAME=VALUE…] [meta NAME=VALUE…]";
-constexpr const char* kRecipientWords =
+constexpr const char* kRecipientSyntax =
     "ALERT value=VALUE [id=ID] [description=TEXT] [options NAME=VALUE…] [meta NAME=VALUE…]";
 constexpr auto kRecipientCommands = command_table({
     {.names = "add",
      .text = "Add a recipient to an alert\n"
              "The alert agent receives VALUE as its destination, such as an email address or a "
              "file name.",
-     .args = kRecipientWords,
+     .args = kRecipientSyntax,
      .example =
          "mainstay alert recipient add log-alert value=/var/log/cluster-alerts.log id=log-file",
      .run = make_recipient},
@@ -269,7 +269,7 @@ constexpr auto kAlertCommands = command_table({
     {.names = "create",
      .text = "Create an alert\n"
              "PATH is the alert agent, a program that the cluster runs when an event occurs.",
-     .args = kAlertWords,
+     .args = kAlertSyntax,
      .example = "mainstay alert create path=/usr/local/bin/alert_file.sh id=log-alert",
      .run = make_alert},
     {.names = "update",

@@ -14,7 +14,7 @@
 namespace mainstay::cli {
 namespace {
 
-/// The words, all with --all, else the node where it was asked.
+/// The named nodes, all nodes with --all, or else the local node.
 Result<Strings> chosen_nodes(const Snapshot& at, const CommandArgs& request) {
   if (request.has("all")) {
     return request.args.empty()
@@ -68,7 +68,7 @@ constexpr auto kAllNodes =
     std::to_array<OptionSpec>({{"--all", "Apply to all nodes", OptionSpec::Kind::flag}});
 constexpr auto kAttributeOptions = std::to_array<OptionSpec>(
     {kOutputFormat, {"--name", "Show only the attribute with this name"}});
-constexpr const char* kAttributeWords = "[NODE [NAME=VALUE]…]";
+constexpr const char* kAttributeSyntax = "[NODE [NAME=VALUE]…]";
 
 constexpr auto kNodeCommands = command_table({
     {.names = "standby",
@@ -111,7 +111,7 @@ constexpr auto kNodeCommands = command_table({
      .text = "Show or set node attributes\n"
              "Rules, such as those of location constraints, can refer to node attributes. An empty "
              "VALUE removes the attribute.",
-     .args = kAttributeWords,
+     .args = kAttributeSyntax,
      .example = "mainstay node attribute\n"
                 "mainstay node attribute node1 rack=1",
      .run = node_attributes,
@@ -121,7 +121,7 @@ constexpr auto kNodeCommands = command_table({
      .text = "Show or set the capacity that nodes provide\n"
              "Values are integers. They affect placement only if the cluster property "
              "placement-strategy is not 'default'. An empty VALUE removes the attribute.",
-     .args = kAttributeWords,
+     .args = kAttributeSyntax,
      .example = "mainstay node utilization node1 cpu=8 memory=16384",
      .run = node_capacity,
      .options = kAttributeOptions},

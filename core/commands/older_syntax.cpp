@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// in_todays_words(): what the older pcs said, and options where pcs takes them: anywhere.
+// in_current_syntax(): accepts the syntax of older pcs versions, and options in any position.
 #include <algorithm>
 #include <array>
 #include <iterator>

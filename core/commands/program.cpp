@@ -26,7 +26,7 @@
 namespace mainstay::cli {
 namespace {
 
-/// What was chosen, and with what.
+/// The selected command and its arguments.
 struct Choice {
   Invocation invocation;
   const Command* command = nullptr;
@@ -128,7 +128,7 @@ Rest command_in(const Strings& arguments) {
   return rest;
 }
 
-/// "resource defaults", said with "set create", is "resource defaults set create".
+/// "resource defaults" with the arguments "set create" is "resource defaults set create".
 void choose_verbs(Choice& choice) {
   const Strings output = choice.invocation.args;
   choice.command = &choose_verb(*choice.command, choice.invocation.args);
@@ -138,7 +138,7 @@ void choose_verbs(Choice& choice) {
   }
 }
 
-/// Said before anything is done.
+/// Checked before any change.
 std::string wait_error(const Invocation& invocation) {
   if (invocation.wait.empty()) {
     return {};

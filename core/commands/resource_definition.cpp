@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `mainstay resource create` and `update`, which ask the agent; `status` and `latency`.
+// `mainstay resource create` and `update`, which query the agent; `status` and `latency`.
 
 #include <string_view>
 #include <utility>
@@ -47,7 +47,7 @@ Result<CibChange> with_warnings(Result<CibChange> change, const Strings& warning
   return change;
 }
 
-/// carry_out() for a change of the resource `id`, which its agent validates. The agent runs once:
+/// perform() for a change of the resource `id`, which its agent validates. The agent runs once:
 /// a slow validation on every rebuild would lose every race against other writers.
 int execute_validated(const Invocation& invocation, const Snapshot& read, const std::string& id,
                       const std::optional<agent::AgentInfo>& info, const ChangeBuilder& build) {
@@ -305,7 +305,7 @@ constexpr std::array kCloneOptions = {kFuture};
 
 constexpr std::array kUpdateOptions = {kAgentValidation};
 
-constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALUE]…";
+constexpr const char* kCloneSyntax = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALUE]…";
 
 constexpr const char* kStatusText =
     "Show the state of resources and the nodes on which they run\n"
@@ -367,7 +367,7 @@ constexpr auto kCloneCommands = command_table({
                  {.names = "clone",
                   .text = "Clone a resource or group, so that it runs on several nodes\n"
                           "NAME=VALUE sets a meta attribute of the clone.",
-                  .args = kCloneWords,
+                  .args = kCloneSyntax,
                   .example = "mainstay resource clone Web clone-max=2",
                   .run = remote_with_dry_run(clone),
                   .options = kCloneOptions,
@@ -376,7 +376,7 @@ constexpr auto kCloneCommands = command_table({
      .text = "Create a promotable clone of a resource or group\n"
              "The agent must support the promote action. NAME=VALUE sets a meta attribute of the "
              "clone.",
-     .args = kCloneWords,
+     .args = kCloneSyntax,
      .example = "mainstay resource promotable db notify=true",
      .run = remote_with_dry_run(promotable),
      .options = kCloneOptions,

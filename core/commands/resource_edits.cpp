@@ -260,7 +260,7 @@ Result<CommandResult> operation_remove(const Snapshot& at, const CommandArgs& re
                : named.error();
 }
 
-/// What `resource defaults` and `resource op defaults` do, each for its section.
+/// `resource defaults` and `resource op defaults`, each for its section.
 template <const char* const& kSection>
 struct Defaults {
   /// Without values they are shown.
@@ -366,11 +366,11 @@ Result<CommandResult> show_failcounts(const Snapshot& at, const CommandArgs& req
   return which ? answer(report::failcount_text(at.cib, at.now, *which, request.has("full")))
                : which.error();
 }
-constexpr const char* kFailureWords = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
+constexpr const char* kFailureSyntax = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
 constexpr auto kFailcountVerbs = command_table({
     {.names = "show",
      .text = "Show fail counts",
-     .args = kFailureWords,
+     .args = kFailureSyntax,
      .example = "mainstay resource failcount show Web\n"
                 "mainstay stonith failcount show ipmi-node1",
      .run = show_failcounts},
@@ -572,7 +572,7 @@ constexpr auto kCommonCommands = command_table({
                   .text = "Clear the fail counts and failed actions of resources\n"
                           "The cluster can then start a resource again on a node where it failed. "
                           "Without arguments, all failures on all nodes are cleared.",
-                  .args = kFailureWords,
+                  .args = kFailureSyntax,
                   .example = "mainstay resource cleanup Web\n"
                              "mainstay resource cleanup Web node=node1\n"
                              "mainstay stonith cleanup ipmi-node1",
@@ -589,7 +589,7 @@ constexpr auto kCommonCommands = command_table({
      .options = kStrict},
     {.names = "failcount",
      .text = "Show the fail counts of resources",
-     .args = kFailureWords,
+     .args = kFailureSyntax,
      .example = "mainstay resource failcount Web\n"
                 "mainstay stonith failcount ipmi-node1",
      .run = show_failcounts,

@@ -109,7 +109,7 @@ int move_resource(const Invocation& invocation) {
   return kDone;
 }
 
-/// What `relocate` is about, of all or of those that are named.
+/// The targets of `relocate`, for all resources or the named ones.
 Result<std::map<std::string, std::string>> places_to_go(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load();
   const auto state = snapshot ? scheduler::read_cluster_state(snapshot->cib.root(), local_now())
@@ -162,7 +162,7 @@ int relocate(const Invocation& invocation) {
   return result;
 }
 
-/// What keeps a resource from running for a while, and what lets it again.
+/// The changes that stop a resource temporarily and allow it again.
 struct Pause {
   std::string id;
   std::string node;  ///< empty: everywhere
@@ -334,7 +334,7 @@ int delete_resource(const Invocation& invocation) {
     if (const int code = stop_first(invocation, *snapshot, *active); code != kDone) {
       return code;
     }
-    deletion = without_conditions(invocation);  // what follows is our own doing
+    deletion = without_conditions(invocation);  // This command makes the following changes itself.
     snapshot = access.load();
   }
   const auto build = [&](const Snapshot& at) {

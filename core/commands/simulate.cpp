@@ -59,7 +59,7 @@ std::string counts_text(const model::ClusterState& state) {
       disabled, all, blocked);
 }
 
-/// When it is, and the line that says so.
+/// The time of the simulation, and the line that states it.
 struct Moment {
   LocalTime now;
   std::string line;  ///< before the status and after the transition
@@ -146,9 +146,9 @@ bool write_to(const std::string& path, const std::string& text) {
 }
 
 /// `document` becomes what the plan makes of it. The exit code.
-int carry_out(const SimulateOptions& options, const LocalTime& now, model::ClusterState state,
-              const model::TransitionGraph& graph, cib::Document& document,
-              SimulationPrinter& teller, std::ostream& err) {
+int perform(const SimulateOptions& options, const LocalTime& now, model::ClusterState state,
+            const model::TransitionGraph& graph, cib::Document& document, SimulationPrinter& teller,
+            std::ostream& err) {
   const pugi::xml_node cib = document.mutable_root();
   const int last_call = scheduler::last_call_id(cib, state);
   state = {};  // The revised state takes its memory.
@@ -200,7 +200,8 @@ int run_simulate(const SimulateOptions& options, std::ostream& out, std::ostream
 
 int simulate(cib::Document document, const SimulateOptions& options, std::ostream& out,
              std::ostream& err) {
-  const pugi::xml_node cib = document.mutable_root();  // nobody else's: the simulator may write
+  // A private copy, which the simulation may change.
+  const pugi::xml_node cib = document.mutable_root();
   const auto moment = effective_time(options, cib);
   if (!moment) {
     err << "'" << options.time
@@ -252,7 +253,7 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
   if (const int failed = save_graph(options, graph, err); failed != 0) {
     return failed;
   }
-  return options.execute ? carry_out(options, now, std::move(*state), graph, document, teller, err)
+  return options.execute ? perform(options, now, std::move(*state), graph, document, teller, err)
                          : 0;
 }
 

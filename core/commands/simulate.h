@@ -24,7 +24,7 @@ struct Rules;
 
 namespace mainstay::cli {
 
-/// Who tells of a simulation, step by step.
+/// Prints a simulation step by step.
 class SimulationPrinter {
  public:
   virtual ~SimulationPrinter() = default;
@@ -46,10 +46,10 @@ struct SimulateOptions {
   std::string output_file;   ///< -O FILE: where the CIB is written to once the plan is carried out
   bool plan = true;          ///< false: only the state, and what `modify` makes of it
   bool execute = false;      ///< -S: carry out the plan and show the revised status
-  /// Changes the CIB once its state was told.
+  /// Changes the CIB after its state was printed.
   std::function<Status(pugi::xml_node cib, const model::ClusterState& state, WallTime now)>
       modify{};
-  /// What text tells of a state, too, and of what was assigned.
+  /// Additional text about a state and its assignments.
   std::function<std::string(const model::ClusterState& state)> details{};
   std::function<std::string(const model::ClusterState& state,
                             const scheduler::PlacementTrace& trace)>

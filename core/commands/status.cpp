@@ -28,7 +28,7 @@ namespace mainstay::cli {
 namespace {
 
 /// One systemctl for all units.
-std::vector<report::DaemonState> ask_systemctl(const Strings& units) {
+std::vector<report::DaemonState> query_systemctl(const Strings& units) {
   Strings argv = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState"};
   for (const std::string& unit : units) {
     argv.push_back(unit + ".service");
@@ -70,7 +70,7 @@ std::vector<report::DaemonState> daemon_states(bool corosync) {
   for (const std::string& unit : units) {
     const auto state = state_of_running_unit(unit);
     if (!state) {
-      return ask_systemctl(units);
+      return query_systemctl(units);
     }
     states.push_back(*state);
   }
@@ -79,7 +79,7 @@ std::vector<report::DaemonState> daemon_states(bool corosync) {
 
 int show_corosync_conf(const Invocation& invocation) {
   if (!invocation.args.empty()) {
-    // Only theirs: who asks from afar must not choose where this host's root goes.
+    // Only cluster nodes. A remote user must not choose where root of this host connects.
     const Strings hosts = hosts_of_cluster();
     const auto host = std::find(hosts.begin(), hosts.end(), invocation.args.front());
     if (host == hosts.end()) {
@@ -180,7 +180,7 @@ int cluster_status(const Invocation& invocation) {
   return kDone;
 }
 
-/// `table`: a word that mainstay-quorum knows.
+/// `table`: an argument for mainstay-quorum.
 int show_quorum(const Invocation& invocation, const char* table) {
   const auto ended = run_captured({libexec_program("mainstay-quorum"), table});
   if (!ended) {

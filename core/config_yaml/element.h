@@ -17,7 +17,7 @@ class xml_node;
 
 namespace mainstay::config_yaml {
 
-/// What happens to an element that a file does not mention.
+/// The treatment of an element that a file does not mention.
 enum class Ownership : std::uint8_t {
   file,      ///< exported, and deleted
   shared,    ///< exported, and kept, because agents may set it too

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Tells the configuration from the state that agents, operators and the cluster set at run time.
+// Separates the configuration from the state that agents, operators and the cluster set at run
+// time.
 #pragma once
 
 #include "core/cib/document.h"

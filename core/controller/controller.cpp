@@ -11,7 +11,7 @@
 namespace mainstay::controller {
 namespace {
 
-constexpr int kMaxTurns = 10'000;  ///< of settle(); only standing alone ever needs more than one
+constexpr int kMaxTurns = 10'000;  ///< of settle(); only a local shutdown ever needs more than one
 
 /// Pacemaker's keys end in a UUID of 36 characters; this one names the process.
 std::string uuid_of(const std::string& instance) {
@@ -109,10 +109,10 @@ Controller::State::State(model::Node self, Replica stored, const std::string& in
 
 std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
   node_.begin(now);
-  if (!node_.is<Gone>() && depends_on_all_messages(event)) {
+  if (!node_.is<Terminated>() && depends_on_all_messages(event)) {
     receive_deferred(true);
   }
-  if (node_.is<Gone>()) {
+  if (node_.is<Terminated>()) {
     return node_.take_effects();
   }
   dispatch(event);
@@ -125,7 +125,7 @@ std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
   }
   settle();
   receive_deferred(false);
-  tell_condition();
+  publish_service_status();
   history_.record_progress();
   if (node_.is_idle() && !node_.cib().is_at_rest()) {
     node_.emit(Settled{});
@@ -148,7 +148,7 @@ void Controller::State::dispatch(const Event& event) {
                           if (message.from == node_.self().id) {
                             contact_.note_delivery();
                           }
-                          if (!node_.is<Outside>() && !node_.is<Solo>()) {
+                          if (!node_.is<OutOfCluster>() && !node_.is<LocalShutdown>()) {
                             deliver(message.from, message.payload);
                           }
                         },
@@ -280,7 +280,7 @@ void Controller::State::take_started(const std::vector<std::string>& resources) 
 }
 
 void Controller::State::settle() {
-  for (int turn = 0; turn < kMaxTurns && !node_.is<Gone>(); ++turn) {
+  for (int turn = 0; turn < kMaxTurns && !node_.is<Terminated>(); ++turn) {
     for (const Event& request : clients_.release_held()) {
       dispatch(request);
     }
@@ -290,7 +290,7 @@ void Controller::State::settle() {
     attributes_.send_due();
     watchdog_.follow_maintenance();
     departure_.advance();
-    if (node_.is<Gone>()) {
+    if (node_.is<Terminated>()) {
       return;
     }
     remotes_.review();
@@ -299,8 +299,8 @@ void Controller::State::settle() {
       fencer_.advance();
     }
     if (node_.is_dc()) {
-      const Facts facts = authority_.wanted_facts();
-      dc_.lead(facts, authority_.silent_hosts(), node_.is<Solo>());
+      const QuorumInfo quorum_info = authority_.expected_quorum_info();
+      dc_.lead(quorum_info, authority_.silent_hosts(), node_.is<LocalShutdown>());
     } else {
       dc_.resign();
     }
@@ -309,7 +309,7 @@ void Controller::State::settle() {
     clients_.answer_stored(storage_);
     clients_.answer_idle();
     std::vector<std::string> payloads = transport_.take();
-    if (payloads.empty() || !node_.is<Solo>()) {
+    if (payloads.empty() || !node_.is<LocalShutdown>()) {
       for (std::string& payload : payloads) {
         node_.emit(Broadcast{std::move(payload)});
       }
@@ -321,13 +321,13 @@ void Controller::State::settle() {
   }
 }
 
-void Controller::State::tell_condition() {
-  if (node_.is<Gone>()) {
+void Controller::State::publish_service_status() {
+  if (node_.is<Terminated>()) {
     return;
   }
   if (std::string text = departure_.condition(); text != condition_) {
     condition_ = text;
-    node_.emit(Condition{std::move(text)});
+    node_.emit(SetServiceStatus{std::move(text)});
   }
 }
 

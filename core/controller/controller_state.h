@@ -34,7 +34,7 @@ class Controller::State {
   void finish(const model::ActionOutcome& outcome);
   void take_started(const std::vector<std::string>& resources);
   void settle();
-  void tell_condition();
+  void publish_service_status();
 
   // Ordered messages (ordered_messages.cpp)
   void deliver(std::uint32_t from, const std::string& payload);
@@ -42,7 +42,7 @@ class Controller::State {
   void receive(std::uint32_t from, Envelope envelope);
   void observe(std::uint32_t from, const Envelope& envelope);
   void apply(std::uint32_t from, WallTime sent, const Message& message);
-  void apply_facts(WallTime sent, const Facts& facts);
+  void apply_quorum_info(WallTime sent, const QuorumInfo& quorum_info);
   void apply_shutdown(std::uint32_t from, WallTime sent);
   void apply_leaving(std::uint32_t from);
 

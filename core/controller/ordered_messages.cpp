@@ -13,7 +13,7 @@ bool is_routine(const Message& message) {
   const auto* result = std::get_if<OperationResult>(&message);
   return result != nullptr ? is_expected(*result)
                            : holds_one_of<RunActions, RemoteReport, RemoteConnected,
-                                          RemoteUnreachable, Echo, Stored>(message);
+                                          RemoteUnreachable, Barrier, Stored>(message);
 }
 
 }  // namespace
@@ -23,7 +23,7 @@ void Controller::State::deliver(std::uint32_t from, const std::string& payload) 
   if (!delivery) {
     return;
   }
-  if (!node_.is<Solo>() && (inbox_.has_deferred() || dc_.defers_messages())) {
+  if (!node_.is<LocalShutdown>() && (inbox_.has_deferred() || dc_.defers_messages())) {
     receive_deferred(!inbox_.defer(std::move(*delivery)));
     return;
   }
@@ -36,7 +36,7 @@ void Controller::State::deliver(std::uint32_t from, const std::string& payload) 
 void Controller::State::receive_deferred(bool is_urgent) {
   while (inbox_.has_deferred() && (is_urgent || !dc_.defers_messages())) {
     Inbox::Delivery& next = inbox_.oldest();
-    if (!node_.is<Outside>() && !node_.is<Solo>() && !node_.is<Gone>()) {
+    if (!node_.is<OutOfCluster>() && !node_.is<LocalShutdown>() && !node_.is<Terminated>()) {
       for (Envelope& envelope : next.envelopes) {
         receive(next.from, std::move(envelope));
       }
@@ -54,8 +54,8 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
       return;
     }
     const auto member = node_.nodes().members().find(from);
-    if ((!node_.is<InCluster>() && !node_.is<Solo>()) || member == node_.nodes().members().end() ||
-        member->second.session != envelope.session) {
+    if ((!node_.is<InCluster>() && !node_.is<LocalShutdown>()) ||
+        member == node_.nodes().members().end() || member->second.session != envelope.session) {
       return;  // sent before its sender took over our state, or in another partition
     }
     observe(from, envelope);
@@ -64,7 +64,7 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
   remote_handler_.apply_connection_results(envelope.sent);
 }
 
-/// What any valid message shows beside its content.
+/// The side effects of any valid message.
 void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
   if (!is_routine(envelope.message)) {
     history_.members_may_differ();
@@ -74,7 +74,7 @@ void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
       recorder_.may_differ();
     }
   }
-  const bool has_senders_time = holds_one_of<Echo, Facts>(envelope.message);
+  const bool has_senders_time = holds_one_of<Barrier, QuorumInfo>(envelope.message);
   if (has_senders_time && from != node_.self().id && !place_.is_behind() &&
       !inbox_.has_deferred() && node_.supports(Feature::heartbeats)) {
     node_.clocks().observe(from, envelope.sent - node_.now().wall);
@@ -92,7 +92,7 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
               receive(sender, std::move(envelope));
             }
           },
-          [&](const Facts& facts) { apply_facts(sent, facts); },
+          [&](const QuorumInfo& quorum_info) { apply_quorum_info(sent, quorum_info); },
           [&](const PlanReport& report) { replica_.apply(report); },
           [&](const GiveUp& given_up) {
             replica_.apply(given_up);
@@ -101,10 +101,10 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
           },
           [&](const ShutdownNode&) { apply_shutdown(from, sent); },
           [&](const Leaving&) { apply_leaving(from); },
-          [&](const Echo& echo) {
+          [&](const Barrier& barrier) {
             if (is_own) {
-              contact_.echo_returned(echo.number);
-              local_actions_.echo_returned(echo.number);
+              contact_.barrier_returned(barrier.number);
+              local_actions_.barrier_returned(barrier.number);
             }
           },
           [&](const Stored& report) {
@@ -120,7 +120,7 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
           [&](const OperationLost& lost) { action_handler_.apply(sent, lost); },
           [&](const NodeAttribute& update) { attribute_handler_.apply(from, update); },
           [&](const WriteDampened& write) { attribute_handler_.apply(from, write); },
-          [&](const FenceAsked& asked) { fencing_handler_.apply(asked); },
+          [&](const FenceRequested& request) { fencing_handler_.apply(request); },
           [&](const FenceStep& step) { fencing_handler_.apply(from, step); },
           [&](const FenceStepEnded& ended) { replica_.apply(ended); },
           [&](const FenceEnded& ended) { fencing_handler_.apply(from, sent, ended); },
@@ -135,11 +135,11 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
       message);
 }
 
-void Controller::State::apply_facts(WallTime sent, const Facts& facts) {
-  if (!authority_.accept(facts)) {
+void Controller::State::apply_quorum_info(WallTime sent, const QuorumInfo& quorum_info) {
+  if (!authority_.accept(quorum_info)) {
     return;
   }
-  const Status done = replica_.apply(facts, sent);
+  const Status done = replica_.apply(quorum_info, sent);
   if (!done) {
     node_.note(
         LogLevel::warning, "node_not_listed",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the controller tells about itself: the status for clients, and violated invariants.
+// The controller's status for clients, and its violated invariants.
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -44,8 +44,8 @@ ClusterInfo Controller::State::info() const {
   name(info.view.members);
   name(info.view.hosts);
   name(info.view.configured);
-  if (node_.synced() && !node_.nodes().standing().empty()) {
-    info.dc = node_.name_of(node_.nodes().standing().front());
+  if (node_.synced() && !node_.nodes().seniority().empty()) {
+    info.dc = node_.name_of(node_.nodes().seniority().front());
   }
   info.idle = node_.is_idle();
   for (const auto& [key, action] : node_.in_flight()) {
@@ -57,7 +57,8 @@ ClusterInfo Controller::State::info() const {
   }
   info.past_fencings = node_.fencings().past();
   info.blocked = node_.replica().report().blocked;
-  if (const auto* solo = place_.in<Solo>(); solo != nullptr && solo->missed) {
+  if (const auto* local_shutdown = place_.in<LocalShutdown>();
+      local_shutdown != nullptr && local_shutdown->missed) {
     info.blocked.push_back(departure_.condition());
   }
   info.notices = notices();
@@ -105,7 +106,7 @@ std::vector<std::string> Controller::State::notices() const {
 }
 
 void Controller::State::check(Invariants& invariants) {
-  if (node_.is<Gone>()) {
+  if (node_.is<Terminated>()) {
     return;
   }
   replica_.check(invariants);
@@ -122,7 +123,7 @@ void Controller::State::check(Invariants& invariants) {
 
   const std::map<std::uint32_t, Member>& members = node_.nodes().members();
   const auto self = members.find(node_.self().id);
-  if (node_.is<InCluster>() || node_.is<Solo>()) {
+  if (node_.is<InCluster>() || node_.is<LocalShutdown>()) {
     invariants.require(self != members.end() && self->second.session == node_.session(),
                        "a node that has the cluster's state is a member of it");
   } else {
@@ -134,7 +135,7 @@ void Controller::State::check(Invariants& invariants) {
   }
   invariants.require(dc_.is_leading() == node_.is_dc(),
                      "the most senior member plans, and no other");
-  invariants.require(!node_.is<Solo>() || departure_.is_leaving(),
+  invariants.require(!node_.is<LocalShutdown>() || departure_.is_leaving(),
                      "a node that is alone stops its resources");
 }
 

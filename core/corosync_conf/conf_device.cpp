@@ -61,7 +61,7 @@ Status check_heuristics(const Options& options) {
   return Done{};
 }
 
-/// What was said of the device; `model` is known where it is changed.
+/// Parses the device's arguments. An update passes its current `model`.
 Result<QuorumDevice> device_args(const Strings& args, const std::string& model) {
   QuorumDevice device{.model = model, .generic = {}, .of_model = {}, .heuristics = {}};
   for (const KeywordArgs& part : by_keyword(args, {"model", "heuristics"})) {

@@ -99,7 +99,7 @@ Status check_links(const ConfSection& conf) {
                                            " transport which does not support more than one link");
 }
 
-/// Who else has the address, at any link; `given` are about to be there.
+/// Another node that has the address on any link. `given` has the addresses that are being added.
 std::string other_owner(const ConfSection& conf, int link, const Options& given,
                         const std::string& node, const std::string& address) {
   for (const auto& [owner, taken] : given) {

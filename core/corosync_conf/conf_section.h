@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// corosync.conf as sections in sections, to be read and changed. Every line that nobody changes
-// stays as somebody has written it.
+// corosync.conf as nested sections that can be read and changed. Unchanged lines keep their exact
+// text.
 #pragma once
 
 #include <functional>
@@ -47,7 +47,7 @@ class ConfSection {
   };
 
   std::string indent() const { return std::string().append(depth_ * 4, ' '); }
-  /// What ends its lines before the line feed, where somebody has edited it on Windows.
+  /// The text before each line feed, for a file that was edited on Windows.
   std::string ending() const;
 
   std::size_t depth_ = 0;

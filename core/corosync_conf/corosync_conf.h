@@ -39,10 +39,10 @@ Result<std::vector<ConfNode>> parse_node_arguments(const std::vector<std::string
 /// no others is refused.
 Result<std::vector<std::string>> resolve_addresses(const std::string& host_name);
 
-/// Gives every node an address of one IP family, as corosync wants it for one link: the family of
+/// Gives every node an address of one IP family, as corosync requires for one link: the family of
 /// the first node's first address if all have it, else the other one. `candidates` are the
 /// addresses of each node, in the order of the nodes; those of a node may be unknown if its address
-/// is given. Errc::conflict if no family fits all; the message names who has what.
+/// is given. Errc::conflict if no family fits all; the message lists each node's addresses.
 Status settle_addresses(CorosyncConf& conf,
                         const std::vector<std::vector<std::string>>& candidates);
 

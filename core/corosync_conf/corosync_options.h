@@ -36,8 +36,8 @@ Status put_options(ConfSection& conf, const std::string& keyword, const Strings&
 /// Whether corosync reads them only when it starts.
 bool need_a_start(const std::string& keyword, const Strings& args);
 
-/// What the words NAME=VALUE set. `what` names them in errors: an option that is not `known`, a
-/// value that corosync would read otherwise.
+/// Parses NAME=VALUE arguments. `what` names them in errors: an option that is not `known`, or a
+/// value that corosync would misread.
 Result<Options> known_options(const Strings& args, const std::string& what,
                               std::span<const std::string_view> known);
 Status check_option(const std::string& name, const std::string& value, const std::string& what,

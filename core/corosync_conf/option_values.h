@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The values that corosync and corosync-qdevice accept for their options. A value that they cannot
-// read keeps them from starting, on every node at once.
+// read keeps them from starting on all nodes.
 #pragma once
 
 #include <string>

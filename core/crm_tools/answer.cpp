@@ -59,7 +59,7 @@ void Run::print(std::string_view text) {
   }
 }
 
-void Run::tell_list(const char* list, const char* item, const Strings& args) {
+void Run::output_list(const char* list, const char* item, const Strings& args) {
   if (as_xml()) {
     xml_.open("list", {{"name", list}, {"count", std::to_string(args.size())}});
   }
@@ -188,7 +188,7 @@ int code_of(const Error& error) {
   return is_usage ? kUsage : kError;
 }
 
-int Run::carry_out(const Snapshot& read, const ChangeBuilder& build) {
+int Run::perform(const Snapshot& read, const ChangeBuilder& build) {
   bool is_built = false;
   const auto done = cib().change(read, [&](const Snapshot& at) {
     auto change = build(at);
@@ -217,7 +217,7 @@ int Run::serve(const Strings& command, const CommandArgs& command_args) {
   const ChangeBuilder build =
       builder_for(command_at(command), command_args, *snapshot, std::get<CibChange>(*answer));
   Result<CibChange> change = CibChange{};
-  const int code = carry_out(*snapshot, [&](const Snapshot& at) { return change = build(at); });
+  const int code = perform(*snapshot, [&](const Snapshot& at) { return change = build(at); });
   if (code != kOk) {
     return code;
   }

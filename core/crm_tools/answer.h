@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What Pacemaker's tools have in common: exit codes, complaints, the cluster that they ask.
+// Shared parts of Pacemaker's command-line tools: exit codes, errors and access to the cluster.
 #pragma once
 
 #include <initializer_list>
@@ -72,25 +72,25 @@ struct Run {
   const std::string& request() const { return request_; }
   bool verbose() const { return verbose_; }
 
-  /// Of an answer as text; as XML it says nothing.
+  /// Prints nothing if the output is XML.
   void print(std::string_view text);
   /// One a line; as XML <list name=`list`> with an <item name=`item`> each (nullptr: without name).
-  void tell_list(const char* list, const char* item, const Strings& args);
+  void output_list(const char* list, const char* item, const Strings& args);
   /// Where a tool adds its elements to an answer as XML.
   report::XmlLines& xml() { return xml_; }
   /// How it ended; an answer as XML is printed now. The exit code.
   int end(int code);
 
-  /// Nothing: go on. Else the exit code; what is to be said has been said.
+  /// Returns an exit code if the tool must exit. Its messages were then printed.
   std::optional<int> parse(int argc, char** argv);
 
   /// The file that the environment names by CIB_shadow or CIB_file; empty if it names none.
   static std::string cib_file();
   /// That file, or else the cluster's CIB.
   CibAccess cib() const;
-  /// What no file knows.
+  /// For data that no CIB file has.
   CibAccess cluster() const;
-  /// What cib() means, for display.
+  /// The state of cib(), for display.
   Result<KnownState> state() const;
   /// "crm_node: …" on stderr, or among the errors of an answer as XML; the code that fits the
   /// error.
@@ -102,8 +102,8 @@ struct Run {
   /// The same for what is not there, in Pacemaker's words.
   int nothing_there();
   /// Without a word: warnings of a change are for operators.
-  int carry_out(const Snapshot& read, const ChangeBuilder& build);
-  /// Does what mainstay's own command does, {"resource", "ban"}, and tells what that tells.
+  int perform(const Snapshot& read, const ChangeBuilder& build);
+  /// Runs a mainstay command, such as {"resource", "ban"}, and prints its messages.
   int serve(const Strings& command, const CommandArgs& command_args);
   int set_transient(const std::string& node, const model::AttributeUpdate& update);
 

@@ -35,46 +35,47 @@ struct UpdaterOptions {
   bool is_private = false;
 };
 
-void add_options(Run& run, UpdaterOptions& asked) {
+void add_options(Run& run, UpdaterOptions& request) {
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_option("-n,--name", asked.name, "Name of the attribute");
-  app.add_option("-U,-v,--update", asked.value, "Set the attribute to this value");
-  app.add_option("-P,--pattern", asked.pattern,
+  app.add_option("-n,--name", request.name, "Name of the attribute");
+  app.add_option("-U,-v,--update", request.value, "Set the attribute to this value");
+  app.add_option("-P,--pattern", request.pattern,
                  "Update or delete all attributes whose names match this regular expression");
   app.add_option(
       "-B,--update-both",
-      [&asked](const std::string& value) {
-        asked.value = value;
-        asked.keeps_delay = true;
+      [&request](const std::string& value) {
+        request.value = value;
+        request.keeps_delay = true;
       },
       "Same as --update with --update-delay");
-  app.add_flag("-Y,--update-delay", asked.keeps_delay,
+  app.add_flag("-Y,--update-delay", request.keeps_delay,
                "Apply --delay to later updates of the attribute that have no delay");
-  app.add_flag("-z,--utilization", asked.utilization,
+  app.add_flag("-z,--utilization", request.utilization,
                "Operate on a utilization attribute of the node, which is permanent");
   run.offer_wait();
-  app.add_flag("-Q,--query", asked.query, "Show the attribute's value");
-  app.add_flag("-D,--delete", asked.remove, "Delete the attribute");
-  app.add_flag("-R,--refresh", asked.refresh, "Has no effect: attribute values are always current");
-  app.add_option("-d,--delay", asked.delay,
+  app.add_flag("-Q,--query", request.query, "Show the attribute's value");
+  app.add_flag("-D,--delete", request.remove, "Delete the attribute");
+  app.add_flag("-R,--refresh", request.refresh,
+               "Has no effect: attribute values are always current");
+  app.add_option("-d,--delay", request.delay,
                  "Dampening: time to wait for further changes before the value takes effect");
-  app.add_option("-N,--node", asked.node, "Node that the attribute belongs to");
-  app.add_flag("-A,--all", asked.all, "With --query: show the value on all nodes");
-  app.add_flag("-p,--private", asked.is_private,
+  app.add_option("-N,--node", request.node, "Node that the attribute belongs to");
+  app.add_flag("-A,--all", request.all, "With --query: show the value on all nodes");
+  app.add_flag("-p,--private", request.is_private,
                "Make the attribute private: it is not written to the CIB");
-  app.add_option("-s,-S,--set,--section,-l,--lifetime", asked.ignored,
+  app.add_option("-s,-S,--set,--section,-l,--lifetime", request.ignored,
                  "Accepted for compatibility; has no effect");
   app.add_flag("-q,--quiet", run.quiet, "Print only the values");
 }
 
-ipc::QueryStatus query_for(const UpdaterOptions& asked) {
+ipc::QueryStatus query_for(const UpdaterOptions& request) {
   using Scope = ipc::QueryStatus::Scope;
-  return {asked.all ? Scope::all_attributes : Scope::node_attributes, asked.node};
+  return {request.all ? Scope::all_attributes : Scope::node_attributes, request.node};
 }
 
-std::string node_in(const Snapshot& snapshot, const UpdaterOptions& asked) {
-  return asked.node.empty() ? local_node(snapshot) : asked.node;
+std::string node_in(const Snapshot& snapshot, const UpdaterOptions& request) {
+  return request.node.empty() ? local_node(snapshot) : request.node;
 }
 
 cib_edit::AttributePlace capacity_of(const std::string& node) {
@@ -96,24 +97,24 @@ Options values_of(const Snapshot& snapshot, const std::string& node) {
   return values;
 }
 
-int show(Run& run, const UpdaterOptions& asked) {
-  const auto snapshot = run.cluster().load_now(query_for(asked));
+int show(Run& run, const UpdaterOptions& request) {
+  const auto snapshot = run.cluster().load_now(query_for(request));
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  const Words nodes =
-      asked.all ? cib_edit::node_names(snapshot->cib) : Words{node_in(*snapshot, asked)};
+  const Strings nodes =
+      request.all ? cib_edit::node_names(snapshot->cib) : Strings{node_in(*snapshot, request)};
   bool found = false;
   for (const std::string& node : nodes) {
     const Options values = values_of(*snapshot, node);
-    if (const auto value = values.find(asked.name); value != values.end()) {
+    if (const auto value = values.find(request.name); value != values.end()) {
       found = true;
       if (run.as_xml()) {
         run.xml().add("attribute",
-                      {{"name", asked.name}, {"value", value->second}, {"host", node}});
+                      {{"name", request.name}, {"value", value->second}, {"host", node}});
       }
       run.print(run.quiet ? value->second + "\n"
-                          : formatted("name=\"{}\" host=\"{}\" value=\"{}\"\n", asked.name, node,
+                          : formatted("name=\"{}\" host=\"{}\" value=\"{}\"\n", request.name, node,
                                       value->second));
     }
   }
@@ -121,27 +122,27 @@ int show(Run& run, const UpdaterOptions& asked) {
     return kOk;
   }
   return run.print_error(pacemaker_version().major < 3 ? kNoSuch : kConfig,
-                         "Could not query value of " + asked.name + ": attribute does not exist");
+                         "Could not query value of " + request.name + ": attribute does not exist");
 }
 
 /// The name, or the names that match the pattern. mainstay's own attributes start with "#".
-Result<Words> names_to_update(const Run& run, const UpdaterOptions& asked) {
-  if (asked.pattern.empty()) {
-    return Words{asked.name};
+Result<Strings> names_to_update(const Run& run, const UpdaterOptions& request) {
+  if (request.pattern.empty()) {
+    return Strings{request.name};
   }
-  const auto matches = name_pattern(asked.pattern);
-  const auto snapshot = matches ? run.cluster().load(query_for(asked)) : matches.error();
+  const auto matches = name_pattern(request.pattern);
+  const auto snapshot = matches ? run.cluster().load(query_for(request)) : matches.error();
   if (!snapshot) {
     return snapshot.error();
   }
-  const std::string node = node_in(*snapshot, asked);
-  Words names;
+  const std::string node = node_in(*snapshot, request);
+  Strings names;
   for (const auto& [name, value] : values_of(*snapshot, node)) {
     const bool is_internal =
         name.starts_with('#') && !cib::transient_attribute(snapshot->cib, node, name);
     const bool is_capacity =
         !cib_edit::attributes_at(snapshot->cib, capacity_of(node), name).empty();
-    if ((*matches)(name) && !is_internal && is_capacity == asked.utilization) {
+    if ((*matches)(name) && !is_internal && is_capacity == request.utilization) {
       names.push_back(name);
     }
   }
@@ -150,10 +151,10 @@ Result<Words> names_to_update(const Run& run, const UpdaterOptions& asked) {
 
 /// The value is permanent. A transient one would be lost, and resources would move, when mainstayd
 /// restarts.
-Status set_capacity(const Run& run, const UpdaterOptions& asked, const std::string& name) {
+Status set_capacity(const Run& run, const UpdaterOptions& request, const std::string& name) {
   const auto done = run.cluster().change([&](const Snapshot& at) {
-    return cib_edit::set_attributes(at.cib, capacity_of(node_in(at, asked)),
-                                    {{name, asked.remove ? "" : asked.value.value_or("")}});
+    return cib_edit::set_attributes(at.cib, capacity_of(node_in(at, request)),
+                                    {{name, request.remove ? "" : request.value.value_or("")}});
   });
   return done ? Status(Done{}) : done.error();
 }
@@ -164,50 +165,50 @@ Status send_update(const Run& run, const std::string& node, const model::Attribu
                        : fail(Errc::invalid_input, wrong);
 }
 
-Status update(const Run& run, const UpdaterOptions& asked, const std::string& name,
+Status update(const Run& run, const UpdaterOptions& request, const std::string& name,
               Duration delay) {
-  if (asked.utilization) {
-    return set_capacity(run, asked, name);
+  if (request.utilization) {
+    return set_capacity(run, request, name);
   }
-  if (asked.keeps_delay) {
+  if (request.keeps_delay) {
     model::AttributeUpdate kept{
         .name = model::delay_attribute(name), .value = {}, .is_private = true};
     if (delay > Duration{0}) {
       kept.value = formatted("{}ms", delay.count());
     }
-    if (Status done = send_update(run, asked.node, kept); !done || !asked.value) {
+    if (Status done = send_update(run, request.node, kept); !done || !request.value) {
       return done;
     }
   }
-  return send_update(run, asked.node,
+  return send_update(run, request.node,
                      {.name = name,
-                      .value = asked.remove ? std::nullopt : asked.value,
+                      .value = request.remove ? std::nullopt : request.value,
                       .dampening = delay,
-                      .is_private = asked.is_private});
+                      .is_private = request.is_private});
 }
 
-int serve(Run& run, const UpdaterOptions& asked) {
-  if (asked.refresh) {
+int serve(Run& run, const UpdaterOptions& request) {
+  if (request.refresh) {
     return kOk;
   }
-  const bool changes = asked.value || asked.remove || asked.keeps_delay;
-  if (asked.name.empty() && (asked.pattern.empty() || !changes)) {
+  const bool changes = request.value || request.remove || request.keeps_delay;
+  if (request.name.empty() && (request.pattern.empty() || !changes)) {
     return run.print_error(fail(Errc::invalid_input, "no attribute name specified. Use --name"));
   }
   if (!changes) {
-    return show(run, asked);
+    return show(run, request);
   }
-  const auto delay = asked.delay.empty() ? Duration{0} : cib::parse_duration(asked.delay);
+  const auto delay = request.delay.empty() ? Duration{0} : cib::parse_duration(request.delay);
   if (!delay) {
-    return run.print_error(fail(Errc::invalid_input,
-                                "invalid --delay: '" + asked.delay + "' is not a valid duration"));
+    return run.print_error(fail(
+        Errc::invalid_input, "invalid --delay: '" + request.delay + "' is not a valid duration"));
   }
-  const auto names = names_to_update(run, asked);
+  const auto names = names_to_update(run, request);
   if (!names) {
     return run.print_error(names.error());
   }
   for (const std::string& name : *names) {
-    if (const Status done = update(run, asked, name, *delay); !done) {
+    if (const Status done = update(run, request, name, *delay); !done) {
       return run.print_error(done.error());
     }
   }
@@ -218,11 +219,11 @@ int serve(Run& run, const UpdaterOptions& asked) {
 
 int attrd_updater(int argc, char** argv) {
   Run run("attrd_updater");
-  UpdaterOptions asked;
-  add_options(run, asked);
+  UpdaterOptions request;
+  add_options(run, request);
   const auto ended = run.parse(argc, argv);
-  asked.node = attribute_target(asked.node);
-  return ended ? *ended : run.end(serve(run, asked));
+  request.node = attribute_target(request.node);
+  return ended ? *ended : run.end(serve(run, request));
 }
 
 }  // namespace mainstay::cli::crm

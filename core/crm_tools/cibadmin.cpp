@@ -150,8 +150,8 @@ int show(Run& run, const CibadminOptions& request, const cib::Document& cib) {
   return kOk;
 }
 
-/// As it is stored, or, if it says by which rules, as it is sent: without what each copy says of
-/// itself.
+/// The digest of the stored form. If `sent`, that of the transmitted form, which omits the
+/// attributes that differ between copies.
 std::string digest_of(const pugi::xml_node& given, bool sent) {
   pugi::xml_document copy;
   pugi::xml_node root = copy.append_copy(given);
@@ -229,7 +229,7 @@ int answer_to(Run& run, const Status& done) {
                                                               : code;
 }
 
-/// A file has nobody who would refuse an older one.
+/// For a file, no daemon refuses an older version.
 bool is_older(const Run& run, const std::string& xml) {
   const auto present =
       run.cib().is_file() ? run.cib().load() : Result<Snapshot>(Snapshot{.cib = {}});
@@ -237,7 +237,7 @@ bool is_older(const Run& run, const std::string& xml) {
   return present && given && given->version() < present->cib.version();
 }
 
-/// Whether what is to be created is there.
+/// Whether the element to create already exists.
 bool is_taken(const cib::Document& cib, const std::string& xml) {
   pugi::xml_document given;
   given.load_string(xml.c_str());
@@ -338,7 +338,7 @@ int change(Run& run, CibadminOptions& request) {
       is_taken(snapshot->cib, request.task.xml)) {
     return refused(kExists, "File exists");
   }
-  return run.carry_out(*snapshot, [&request](const Snapshot& at) {
+  return run.perform(*snapshot, [&request](const Snapshot& at) {
     return cib_edit::change_for(at.cib, request.task);
   });
 }

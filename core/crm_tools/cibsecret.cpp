@@ -25,7 +25,7 @@ cib_edit::AttributePlace place_of(const Secret& secret) {
   return {cib_edit::AttributePlace::Section::parameters, secret.resource, ""};
 }
 
-/// What the configuration says; empty: nothing.
+/// The value in the configuration; empty if there is none.
 Result<std::string> configured(const Run& run, const Secret& secret) {
   const auto snapshot = run.cib().load();
   if (!snapshot) {
@@ -40,7 +40,7 @@ int configure(Run& run, const Secret& secret, const std::string& value) {
   const auto build = [&](const Snapshot& at) {
     return cib_edit::set_attributes(at.cib, place_of(secret), {{secret.parameter, value}});
   };
-  return snapshot ? run.carry_out(*snapshot, build) : run.print_error(snapshot.error());
+  return snapshot ? run.perform(*snapshot, build) : run.print_error(snapshot.error());
 }
 
 int write(const Secret& secret, const std::string& value) {

@@ -34,20 +34,20 @@ struct AttributeOptions {
   bool utilization = false;
 };
 
-void add_options(Run& run, AttributeOptions& asked) {
+void add_options(Run& run, AttributeOptions& request) {
   const Grammar app = run.grammar();
-  app.add_option("-n,--name,--attr-name", asked.name, "Name of the attribute or option");
-  app.add_option("-v,--update,--attr-value", asked.value, "Set the attribute to this value");
-  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete the attribute");
-  app.add_flag("-G,--query,--get-value", asked.query, "Show the attribute's value");
+  app.add_option("-n,--name,--attr-name", request.name, "Name of the attribute or option");
+  app.add_option("-v,--update,--attr-value", request.value, "Set the attribute to this value");
+  app.add_flag("-D,--delete,--delete-attr", request.remove, "Delete the attribute");
+  app.add_flag("-G,--query,--get-value", request.query, "Show the attribute's value");
   app.add_flag("-q,-Q,--quiet", run.quiet, "Print only the value");
-  app.add_option("-N,-U,--node,--uname,--node-uname", asked.node,
+  app.add_option("-N,-U,--node,--uname,--node-uname", request.node,
                  "Node that the attribute belongs to");
-  app.add_option("-l,--lifetime", asked.lifetime,
+  app.add_option("-l,--lifetime", request.lifetime,
                  "Lifetime of the node attribute: reboot or forever");
-  app.add_option("-d,--default", asked.fallback, "Value to show if the attribute is not set");
-  app.add_option("-s,--set-name", asked.set_id, "ID of the attribute set");
-  app.add_option("-i,--id,--attr-id", asked.id, "ID of the attribute (nvpair)");
+  app.add_option("-d,--default", request.fallback, "Value to show if the attribute is not set");
+  app.add_option("-s,--set-name", request.set_id, "ID of the attribute set");
+  app.add_option("-i,--id,--attr-id", request.id, "ID of the attribute (nvpair)");
 }
 
 /// The one of this agent's resource; empty: there is none.
@@ -57,25 +57,25 @@ std::string own_resource() {
 }
 
 /// Nothing: there is no such section.
-std::optional<Section> section_of(const AttributeOptions& asked) {
-  if (asked.utilization) {
+std::optional<Section> section_of(const AttributeOptions& request) {
+  if (request.utilization) {
     return Section::utilization;
   }
-  if (asked.lifetime == "reboot" || asked.type == "status") {
+  if (request.lifetime == "reboot" || request.type == "status") {
     return Section::status;
   }
-  if (asked.lifetime == "forever" || asked.type == "nodes") {
+  if (request.lifetime == "forever" || request.type == "nodes") {
     return Section::nodes;
   }
-  if (!asked.lifetime.empty()) {
+  if (!request.lifetime.empty()) {
     return std::nullopt;
   }
-  if (asked.type.empty()) {
-    return asked.promotion ? Section::status
-                           : (asked.node.empty() ? Section::crm_config : Section::nodes);
+  if (request.type.empty()) {
+    return request.promotion ? Section::status
+                             : (request.node.empty() ? Section::crm_config : Section::nodes);
   }
   for (const Section section : {Section::crm_config, Section::rsc_defaults, Section::op_defaults}) {
-    if (asked.type == cib_edit::section_name(section)) {
+    if (request.type == cib_edit::section_name(section)) {
       return section;
     }
   }
@@ -99,15 +99,16 @@ void tell(Run& run, const char* scope, const cib_edit::StoredAttribute& found, b
 }
 
 /// Those that the options name: by an id, or by names like a pattern.
-Result<std::vector<cib_edit::StoredAttribute>> find(const AttributeOptions& asked,
+Result<std::vector<cib_edit::StoredAttribute>> find(const AttributeOptions& request,
                                                     const Snapshot& snapshot,
                                                     const cib_edit::AttributePlace& place) {
-  auto found = cib_edit::stored_attributes(snapshot.cib, place, asked.name);
-  std::erase_if(found, [&](const auto& each) { return !asked.id.empty() && each.id != asked.id; });
-  if (asked.pattern.empty()) {
+  auto found = cib_edit::stored_attributes(snapshot.cib, place, request.name);
+  std::erase_if(found,
+                [&](const auto& each) { return !request.id.empty() && each.id != request.id; });
+  if (request.pattern.empty()) {
     return found;
   }
-  const auto matches = name_pattern(asked.pattern);
+  const auto matches = name_pattern(request.pattern);
   if (!matches) {
     return matches.error();
   }
@@ -115,29 +116,29 @@ Result<std::vector<cib_edit::StoredAttribute>> find(const AttributeOptions& aske
   return found;
 }
 
-int show(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
+int show(Run& run, const AttributeOptions& request, const Snapshot& snapshot,
          const cib_edit::AttributePlace& place) {
-  auto found = find(asked, snapshot, place);
+  auto found = find(request, snapshot, place);
   if (!found) {
     return run.print_error(found.error());
   }
-  if (found->empty() && asked.fallback) {
-    found->push_back({"", "", asked.name, *asked.fallback});
+  if (found->empty() && request.fallback) {
+    found->push_back({"", "", request.name, *request.fallback});
   }
   if (found->empty()) {
     return run.nothing_there();
   }
   for (const auto& each : *found) {
-    tell(run, cib_edit::section_name(place.section), each, !asked.id.empty());
+    tell(run, cib_edit::section_name(place.section), each, !request.id.empty());
   }
   return kOk;
 }
 
-int change_transient(Run& run, const AttributeOptions& asked, const Words& names,
+int change_transient(Run& run, const AttributeOptions& request, const Strings& names,
                      const std::string& node) {
   for (const std::string& name : names) {
-    const int code =
-        run.set_transient(node, {.name = name, .value = asked.remove ? std::nullopt : asked.value});
+    const int code = run.set_transient(
+        node, {.name = name, .value = request.remove ? std::nullopt : request.value});
     if (code != kOk) {
       return code;
     }
@@ -146,7 +147,7 @@ int change_transient(Run& run, const AttributeOptions& asked, const Words& names
 }
 
 int refuse_ambiguous(Run& run, const std::vector<cib_edit::StoredAttribute>& found) {
-  Words ids;
+  Strings ids;
   for (const auto& each : found) {
     ids.push_back(each.id);
   }
@@ -156,38 +157,38 @@ int refuse_ambiguous(Run& run, const std::vector<cib_edit::StoredAttribute>& fou
                 found.front().name, join(ids, ", ")));
 }
 
-int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
+int change(Run& run, const AttributeOptions& request, const Snapshot& snapshot,
            cib_edit::AttributePlace place) {
-  const auto found = find(asked, snapshot, place);
+  const auto found = find(request, snapshot, place);
   if (!found) {
     return run.print_error(found.error());
   }
-  Words names;
+  Strings names;
   Options values;
   for (const auto& each : *found) {
     names.push_back(each.name);
   }
-  if (!asked.name.empty()) {
-    names = {asked.name};
+  if (!request.name.empty()) {
+    names = {request.name};
   }
   if (place.section == Section::status) {
-    return change_transient(run, asked, names, place.owner);
+    return change_transient(run, request, names, place.owner);
   }
-  if (asked.pattern.empty() && !found->empty()) {
+  if (request.pattern.empty() && !found->empty()) {
     if (found->size() > 1) {
       return refuse_ambiguous(run, *found);
     }
     place.set_id = found->front().set_id;
   }
   for (const std::string& name : names) {
-    values[name] = asked.remove ? "" : *asked.value;
+    values[name] = request.remove ? "" : *request.value;
   }
-  const int code = run.carry_out(snapshot, [&](const Snapshot& at) {
+  const int code = run.perform(snapshot, [&](const Snapshot& at) {
     return cib_edit::set_attributes(at.cib, place, values);
   });
   const bool is_of_node = !place.owner.empty();
   for (const auto& each : *found) {
-    if (code == kOk && asked.remove) {
+    if (code == kOk && request.remove) {
       run.print(formatted("Deleted {} {}: id={} name={}\n", cib_edit::section_name(place.section),
                           is_of_node ? "attribute" : "option", each.id, each.name));
     }
@@ -195,55 +196,55 @@ int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
   return code;
 }
 
-int serve(Run& run, AttributeOptions& asked) {
-  if (asked.promotion) {
-    const std::string resource = asked.promotion->empty() ? own_resource() : *asked.promotion;
+int serve(Run& run, AttributeOptions& request) {
+  if (request.promotion) {
+    const std::string resource = request.promotion->empty() ? own_resource() : *request.promotion;
     if (resource.empty()) {
       return run.print_error(
           fail(Errc::invalid_input,
                "no resource specified. Give a resource ID or set OCF_RESOURCE_INSTANCE"));
     }
-    asked.name = "master-" + resource;
+    request.name = "master-" + resource;
   }
-  const auto section = section_of(asked);
+  const auto section = section_of(request);
   if (!section) {
     return run.print_error(fail(Errc::invalid_input, "invalid combination of attribute type '" +
-                                                         asked.type + "' and lifetime '" +
-                                                         asked.lifetime + "'"));
+                                                         request.type + "' and lifetime '" +
+                                                         request.lifetime + "'"));
   }
-  const bool changes = asked.remove || asked.value;
-  if (changes && asked.name.empty() && asked.id.empty() && asked.pattern.empty()) {
+  const bool changes = request.remove || request.value;
+  if (changes && request.name.empty() && request.id.empty() && request.pattern.empty()) {
     return run.print_error(fail(Errc::invalid_input, "no attribute name specified. Use --name"));
   }
-  asked.node = attribute_target(asked.node);
+  request.node = attribute_target(request.node);
   using Scope = ipc::QueryStatus::Scope;
   const bool is_narrow =
       *section == Section::status ||
       (!changes && *section != Section::rsc_defaults && *section != Section::op_defaults);
   const auto snapshot =
-      run.cib().load({is_narrow ? Scope::node_attributes : Scope::everything, asked.node});
+      run.cib().load({is_narrow ? Scope::node_attributes : Scope::everything, request.node});
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  cib_edit::AttributePlace place{*section, "", asked.set_id, asked.id};
+  cib_edit::AttributePlace place{*section, "", request.set_id, request.id};
   if (*section == Section::status || *section == Section::nodes ||
       *section == Section::utilization) {
-    place.owner = asked.node.empty() ? local_node(*snapshot) : asked.node;
+    place.owner = request.node.empty() ? local_node(*snapshot) : request.node;
   }
-  return changes ? change(run, asked, *snapshot, place) : show(run, asked, *snapshot, place);
+  return changes ? change(run, request, *snapshot, place) : show(run, request, *snapshot, place);
 }
 
 }  // namespace
 
 int crm_attribute(int argc, char** argv) {
   Run run("crm_attribute");
-  AttributeOptions asked;
-  add_options(run, asked);
-  run.grammar().add_option("-t,--type", asked.type,
+  AttributeOptions request;
+  add_options(run, request);
+  run.grammar().add_option("-t,--type", request.type,
                            "CIB section: crm_config, nodes, status, rsc_defaults or op_defaults");
-  run.grammar().add_flag("-z,--utilization", asked.utilization,
+  run.grammar().add_flag("-z,--utilization", request.utilization,
                          "Operate on a utilization attribute of the node");
-  run.grammar().add_option("-P,--pattern", asked.pattern,
+  run.grammar().add_option("-P,--pattern", request.pattern,
                            "Operate on all attributes whose names match this regular expression");
   std::string listed;
   bool of_no_effect = false;
@@ -257,7 +258,7 @@ int crm_attribute(int argc, char** argv) {
   const OptionRule promotion =
       run.grammar()
           .add_option(
-              "-p,--promotion", asked.promotion,
+              "-p,--promotion", request.promotion,
               "Operate on the promotion score of this resource (default: OCF_RESOURCE_INSTANCE)")
           .value_is_optional();
   if (const auto ended = run.parse(argc, argv)) {
@@ -267,26 +268,26 @@ int crm_attribute(int argc, char** argv) {
     print_options(run, OptionList::cluster);
     return run.end(kOk);
   }
-  if (promotion.was_given() && !asked.promotion) {
-    asked.promotion.emplace();
+  if (promotion.was_given() && !request.promotion) {
+    request.promotion.emplace();
   }
-  return run.end(serve(run, asked));
+  return run.end(serve(run, request));
 }
 
 int crm_master(int argc, char** argv) {
   Run run("crm_master");
-  AttributeOptions asked;
-  asked.promotion.emplace();
-  add_options(run, asked);
-  run.grammar().add_option("-r,--resource", *asked.promotion,
+  AttributeOptions request;
+  request.promotion.emplace();
+  add_options(run, request);
+  run.grammar().add_option("-r,--resource", *request.promotion,
                            "Resource ID (default: OCF_RESOURCE_INSTANCE)");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  if (asked.lifetime.empty()) {
-    asked.lifetime = "forever";  // unlike crm_attribute --promotion
+  if (request.lifetime.empty()) {
+    request.lifetime = "forever";  // unlike crm_attribute --promotion
   }
-  return serve(run, asked);
+  return serve(run, request);
 }
 
 }  // namespace mainstay::cli::crm

@@ -36,7 +36,7 @@ int show_patched(Run& run, const cib::Document& original, const XmlSource& patch
   return kOk;
 }
 
-/// The exit code tells whether there is a difference.
+/// The exit code shows whether there is a difference.
 int show_difference(Run& run, const cib::Document& original, const XmlSource& other,
                     bool no_version) {
   auto changed = other.parse();

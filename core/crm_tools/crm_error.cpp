@@ -36,7 +36,7 @@ void write_output(Run& run, const CodeMeaning& code, bool names, bool listed) {
   }
 }
 
-int tell_all(Run& run, CodeKind kind, const Strings& numbers, bool names) {
+int print_all(Run& run, CodeKind kind, const Strings& numbers, bool names) {
   for (const std::string& word : numbers) {
     const std::optional<int> parsed = parse_number<int>(word);
     int number = parsed.value_or(0);
@@ -85,7 +85,7 @@ int crm_error(int argc, char** argv) {
                         : returned ? CodeKind::returned
                                    : CodeKind::older;
   return run.end(all || numbers.empty() ? list(run, kind, names)
-                                        : tell_all(run, kind, numbers, names));
+                                        : print_all(run, kind, numbers, names));
 }
 
 }  // namespace mainstay::cli::crm

@@ -24,7 +24,7 @@ struct MonArguments {
   report::PageOptions page;
   std::string resource;
   std::string node;
-  std::vector<std::pair<bool, std::string>> sections;  ///< in or out, as the options say
+  std::vector<std::pair<bool, std::string>> sections;  ///< included or excluded by the options
   std::string old_page;
   std::string pid_file;
   std::string interval = "5";
@@ -115,7 +115,7 @@ void add_options(Run& run, MonArguments& command_args) {
   app.add_flag("-Q,--quiet", run.quiet, "Omit timestamps");
 }
 
-/// What the options come to. An error names the sections that there are.
+/// Applies the options. An error lists the valid sections.
 Status choose_sections(const Run& run, MonArguments& command_args) {
   using report::Section;
   const bool as_xml = run.as_xml() || command_args.old_xml;
@@ -159,7 +159,7 @@ int print_check_result(Run& run) {
     print_to(stdout, "CLUSTER CRIT: {}\n", connection_failure(view.error()));
     return kNagiosCritical;
   }
-  const report::MonVerdict verdict = report::mon_verdict(*view);
+  const report::MonSummary verdict = report::mon_summary(*view);
   print_to(stdout, "{}", verdict.text);
   return verdict.is_well ? kOk : kError;
 }
@@ -209,7 +209,7 @@ int show(Run& run, const MonArguments& command_args) {
   return written ? kOk : run.print_error(written.error());
 }
 
-/// Whether it was told to end within that time.
+/// Whether a signal to exit arrived within that time.
 bool ended_within(Duration time) {
   sigset_t ends;
   sigemptyset(&ends);
@@ -222,7 +222,7 @@ bool ended_within(Duration time) {
   return ::sigtimedwait(&ends, nullptr, &length) > 0;
 }
 
-/// Until it is told to end. A cluster that cannot be asked may be there later.
+/// Runs until a signal arrives. An unreachable cluster may return later.
 int serve_page(Run& run, const MonArguments& command_args) {
   if (::daemon(1, 0) != 0) {
     return run.print_error(fail_errno("cannot run in the background"));

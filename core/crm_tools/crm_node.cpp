@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// crm_node: which nodes there are, and which of them is this one. pacemakerd: its version, without
-// which resource-agents' ocf_local_nodename does not ask crm_node, but takes the host's name.
+// crm_node lists the nodes and identifies this one. pacemakerd prints its version; without that,
+// ocf_local_nodename of resource-agents uses the host name instead of crm_node.
 
 #include <algorithm>
 #include <cstdlib>
@@ -17,10 +17,10 @@
 namespace mainstay::cli::crm {
 namespace {
 
-constexpr Duration kRemovalPatience{60'000};
-constexpr int kMostAttempts = 50;
+constexpr Duration kRemovalTimeout{60'000};
+constexpr int kMaxAttempts = 50;
 
-enum class Question { name, id, list, partition, quorum, name_for_id };
+enum class NodeQuery { name, id, list, partition, quorum, name_for_id };
 
 std::string node_line(const model::View& view, const model::Node& node) {
   const bool is_member =
@@ -32,8 +32,8 @@ std::string node_line(const model::View& view, const model::Node& node) {
 /// Without the daemon, as Pacemaker's: the host's name is the node's.
 int name_alone(Run& run) {
   // NOLINTNEXTLINE(concurrency-mt-unsafe)
-  if (const char* told = std::getenv("OCF_RESKEY_CRM_meta_on_node")) {
-    print_to(stdout, "{}\n", told);
+  if (const char* name = std::getenv("OCF_RESKEY_CRM_meta_on_node")) {
+    print_to(stdout, "{}\n", name);
     return kOk;
   }
   const auto snapshot = run.cluster().load_now({ipc::QueryStatus::Scope::membership});
@@ -41,7 +41,7 @@ int name_alone(Run& run) {
   return kOk;
 }
 
-int tell_name_of(Run& run, const ipc::ClusterStatus& cluster, std::uint32_t id) {
+int print_name_of(Run& run, const ipc::ClusterStatus& cluster, std::uint32_t id) {
   const auto known = std::find_if(cluster.view.configured.begin(), cluster.view.configured.end(),
                                   [id](const model::Node& node) { return node.id == id; });
   if (known == cluster.view.configured.end()) {
@@ -51,37 +51,37 @@ int tell_name_of(Run& run, const ipc::ClusterStatus& cluster, std::uint32_t id) 
   return kOk;
 }
 
-int answer(Run& run, Question question, std::uint32_t id) {
+int answer(Run& run, NodeQuery query, std::uint32_t id) {
   const auto snapshot = run.cluster().load_now({ipc::QueryStatus::Scope::membership});
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
   const ipc::ClusterStatus& cluster = *snapshot->cluster;
-  if (question == Question::name_for_id) {
-    return tell_name_of(run, cluster, id);
+  if (query == NodeQuery::name_for_id) {
+    return print_name_of(run, cluster, id);
   }
   std::string text;
-  if (question == Question::list) {
+  if (query == NodeQuery::list) {
     for (const model::Node& node : cluster.view.configured) {
       text += node_line(cluster.view, node);
     }
-  } else if (question == Question::partition) {
+  } else if (query == NodeQuery::partition) {
     for (const model::Node& node : cluster.view.members) {
       text += node.name + " ";
     }
     text += "\n";
   } else {
-    text = question == Question::id ? formatted("{}\n", cluster.self.id)
-                                    : (cluster.view.quorate ? "1\n" : "0\n");
+    text = query == NodeQuery::id ? formatted("{}\n", cluster.self.id)
+                                  : (cluster.view.quorate ? "1\n" : "0\n");
   }
   print_to(stdout, "{}", text);
   return kOk;
 }
 
-/// corosync.conf comes first: the cluster lists whom that names. It hears of the change a moment
-/// later, and lists the node once more.
+/// corosync.conf comes first, because the cluster lists the nodes in it. The cluster detects the
+/// change a moment later, and lists the node once more.
 int remove(Run& run, const std::string& name) {
-  for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
+  for (int attempt = 0; attempt < kMaxAttempts; ++attempt) {
     const auto snapshot = run.cluster().load_now();
     if (!snapshot) {
       return run.print_error(snapshot.error());
@@ -102,7 +102,7 @@ int remove(Run& run, const std::string& name) {
     for (const std::string& warning : change->warnings) {
       run.print("WARNING: " + warning + "\n");
     }
-    if (const auto idle = run.cluster().await_idle(kRemovalPatience); !idle) {
+    if (const auto idle = run.cluster().await_idle(kRemovalTimeout); !idle) {
       return run.print_error(idle.error());
     }
   }
@@ -134,17 +134,17 @@ int print_features(Run& run) {
 
 int crm_node(int argc, char** argv) {
   Run run("crm_node");
-  std::optional<Question> question;
+  std::optional<NodeQuery> query;
   std::uint32_t id = 0;
-  const auto flag = [&](const char* names, Question asked, const char* text) {
+  const auto flag = [&](const char* names, NodeQuery request, const char* text) {
     run.grammar().add_flag(
-        names, [&question, asked] { question = asked; }, text);
+        names, [&query, request] { query = request; }, text);
   };
-  flag("-n,--name", Question::name, "Show the name of the local node");
-  flag("-i,--cluster-id", Question::id, "Show the ID of the local node");
-  flag("-l,--list", Question::list, "List all nodes");
-  flag("-p,--partition", Question::partition, "List the members of this partition");
-  flag("-q,--quorum", Question::quorum, "Print 1 if this partition has quorum, otherwise 0");
+  flag("-n,--name", NodeQuery::name, "Show the name of the local node");
+  flag("-i,--cluster-id", NodeQuery::id, "Show the ID of the local node");
+  flag("-l,--list", NodeQuery::list, "List all nodes");
+  flag("-p,--partition", NodeQuery::partition, "List the members of this partition");
+  flag("-q,--quorum", NodeQuery::quorum, "Print 1 if this partition has quorum, otherwise 0");
   const OptionRule name_for_id =
       run.grammar().add_option("-N,--name-for-id", id, "Show the name of the node with this ID");
   std::string removed;
@@ -158,7 +158,7 @@ int crm_node(int argc, char** argv) {
     return *ended;
   }
   if (name_for_id.was_given()) {
-    question = Question::name_for_id;
+    query = NodeQuery::name_for_id;
   }
   if (!removed.empty()) {
     return force
@@ -168,11 +168,11 @@ int crm_node(int argc, char** argv) {
                                       "accidental destruction of the cluster, the --force flag is "
                                       "required in order to proceed."));
   }
-  if (!question) {
+  if (!query) {
     return run.print_error(
         fail(Errc::invalid_input, "no command specified. Use --help for usage information"));
   }
-  return *question == Question::name ? name_alone(run) : answer(run, *question, id);
+  return *query == NodeQuery::name ? name_alone(run) : answer(run, *query, id);
 }
 
 int pacemakerd(int argc, char** argv) {

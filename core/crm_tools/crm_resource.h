@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What crm_resource can do, by topic: each a small function, chosen by an option of its own.
+// The actions of crm_resource, by topic. Each is a small function with its own option.
 #pragma once
 
 #include <span>
@@ -18,7 +18,7 @@ struct ResourceRequest {
   std::string timeout;
   std::string set_id;     ///< of the set of parameters
   std::string pair_id;    ///< of the parameter
-  std::string element;    ///< what the resource is: "primitive", "group", …
+  std::string element;    ///< the resource's type: "primitive", "group", …
   std::string operation;  ///< of --cleanup
   std::string interval;
   model::AgentName agent;  ///< of --validate without a resource
@@ -42,9 +42,9 @@ struct ResourceAction {
   bool may_lack_subject = false;
 };
 
-/// Which agents there are, and what they say of themselves.
+/// The installed agents and their metadata.
 std::span<const ResourceAction> agent_actions();
-/// What is known of resources.
+/// Queries of resources.
 std::span<const ResourceAction> query_actions();
 /// Where resources run.
 std::span<const ResourceAction> change_actions();

@@ -26,7 +26,7 @@ Result<cib::Document> given_cib(const Run& run, const std::string& xml) {
   return text ? cib::Document::parse(std::move(*text), "the given XML") : text.error();
 }
 
-/// Empty: it can be told whether it is in effect.
+/// Empty if it can be determined whether the rule is in effect.
 const char* obstacle(RuleState state) {
   return state == RuleState::unknown_rule  ? "Rule not found"
          : state == RuleState::too_complex ? "Rule does not consist of one date expression"

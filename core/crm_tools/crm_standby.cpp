@@ -31,12 +31,12 @@ struct StandbyOptions {
   bool remove = false;
 };
 
-void add_common_options(Run& run, StandbyOptions& asked) {
+void add_common_options(Run& run, StandbyOptions& request) {
   const Grammar app = run.grammar();
-  app.add_flag("-G,--query,--get-value", asked.query, "Show the current value");
-  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete the value");
-  app.add_option("-N,-U,--node,--uname", asked.node, "Node name (default: the local node)");
-  app.add_option("-i,--id,--attr-id", asked.ignored, "Accepted for compatibility; has no effect");
+  app.add_flag("-G,--query,--get-value", request.query, "Show the current value");
+  app.add_flag("-D,--delete,--delete-attr", request.remove, "Delete the value");
+  app.add_option("-N,-U,--node,--uname", request.node, "Node name (default: the local node)");
+  app.add_option("-i,--id,--attr-id", request.ignored, "Accepted for compatibility; has no effect");
   app.add_flag("-q,-Q,--quiet", run.quiet, "Print only the value");
 }
 
@@ -53,71 +53,73 @@ cib_edit::AttributePlace for_good(const std::string& node) {
   return {cib_edit::AttributePlace::Section::nodes, node, ""};
 }
 
-/// What is set for good goes before what is set until the node leaves.
-int show_standby(Run& run, const StandbyOptions& asked, const cib::Document& cib) {
-  const auto lasting = cib_edit::attributes_at(cib, for_good(asked.node), kStandby);
-  if (!lasting.empty() && asked.lifetime != "reboot") {
+/// The permanent attribute takes precedence over the transient one.
+int show_standby(Run& run, const StandbyOptions& request, const cib::Document& cib) {
+  const auto lasting = cib_edit::attributes_at(cib, for_good(request.node), kStandby);
+  if (!lasting.empty() && request.lifetime != "reboot") {
     return tell(run, "nodes", kStandby, lasting.front().second);
   }
-  if (asked.lifetime == "forever") {
+  if (request.lifetime == "forever") {
     return run.nothing_there();
   }
   return tell(run, "status", kStandby,
-              cib::transient_attribute(cib, asked.node, kStandby).value_or("off"));
+              cib::transient_attribute(cib, request.node, kStandby).value_or("off"));
 }
 
-int set_standby(Run& run, const StandbyOptions& asked, const Snapshot& read) {
-  const auto value = asked.remove ? std::nullopt : asked.value;
-  const bool both = asked.remove && asked.lifetime.empty();
-  const auto stored = cib_edit::stored_attributes(read.cib, for_good(asked.node), kStandby);
-  if ((both && !run.cib().is_file()) || asked.lifetime == "reboot") {
-    const int done = run.set_transient(asked.node, {.name = kStandby, .value = value});
+int set_standby(Run& run, const StandbyOptions& request, const Snapshot& read) {
+  const auto value = request.remove ? std::nullopt : request.value;
+  const bool both = request.remove && request.lifetime.empty();
+  const auto stored = cib_edit::stored_attributes(read.cib, for_good(request.node), kStandby);
+  if ((both && !run.cib().is_file()) || request.lifetime == "reboot") {
+    const int done = run.set_transient(request.node, {.name = kStandby, .value = value});
     if (done != kOk || !both) {
       return done;
     }
   }
-  const int code = run.carry_out(read, [&](const Snapshot& at) {
-    return cib_edit::set_attributes(at.cib, for_good(asked.node), {{kStandby, value.value_or("")}});
+  const int code = run.perform(read, [&](const Snapshot& at) {
+    return cib_edit::set_attributes(at.cib, for_good(request.node),
+                                    {{kStandby, value.value_or("")}});
   });
-  if (code == kOk && asked.remove && !stored.empty()) {
+  if (code == kOk && request.remove && !stored.empty()) {
     run.print(formatted("Deleted nodes attribute: id={} name={}\n", stored.front().id, kStandby));
   }
   return code;
 }
 
 /// "Mail", or "Mail#monitor_10000".
-std::string failures_of(const StandbyOptions& asked) {
-  const auto interval = cib::parse_duration(asked.interval.empty() ? "0" : asked.interval);
-  return asked.operation.empty() ? asked.resource
-                                 : formatted("{}#{}_{}", asked.resource, asked.operation,
-                                             interval.value_or(Duration{0}).count());
+std::string failures_of(const StandbyOptions& request) {
+  const auto interval = cib::parse_duration(request.interval.empty() ? "0" : request.interval);
+  return request.operation.empty() ? request.resource
+                                   : formatted("{}#{}_{}", request.resource, request.operation,
+                                               interval.value_or(Duration{0}).count());
 }
 
-int show_failures(Run& run, const StandbyOptions& asked) {
+int show_failures(Run& run, const StandbyOptions& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  const int node = known->state.find_node(asked.node);
+  const int node = known->state.find_node(request.node);
   const auto& nodes = known->state.nodes;
-  const std::string key = failures_of(asked);
+  const std::string key = failures_of(request);
   const auto of_key = [&](const std::map<std::string, int>& counts) {
     const auto found = counts.find(key);
     return found == counts.end() ? 0 : found->second;
   };
-  const int count = node < 0 ? 0
-                    : asked.operation.empty()
-                        ? report::fail_count(nodes[static_cast<std::size_t>(node)], asked.resource)
-                        : of_key(nodes[static_cast<std::size_t>(node)].fail_counts);
+  const int count =
+      node < 0 ? 0
+      : request.operation.empty()
+          ? report::fail_count(nodes[static_cast<std::size_t>(node)], request.resource)
+          : of_key(nodes[static_cast<std::size_t>(node)].fail_counts);
   return tell(run, "status", "fail-count-" + key,
               count >= model::kInfinity ? "INFINITY" : std::to_string(count));
 }
 
 /// The CIB, with the node filled in.
-Result<Snapshot> load(Run& run, StandbyOptions& asked) {
+Result<Snapshot> load(Run& run, StandbyOptions& request) {
   auto snapshot = run.cib().load();
-  if (snapshot && asked.node.empty()) {
-    asked.node = local_node(*snapshot);
+  if (snapshot && request.node.empty()) {
+    request.node = local_node(*snapshot);
   }
   return snapshot;
 }
@@ -126,56 +128,59 @@ Result<Snapshot> load(Run& run, StandbyOptions& asked) {
 
 int crm_standby(int argc, char** argv) {
   Run run("crm_standby");
-  StandbyOptions asked;
-  add_common_options(run, asked);
-  run.grammar().add_option("-v,--update,--attr-value", asked.value, "Set standby mode: on or off");
+  StandbyOptions request;
+  add_common_options(run, request);
+  run.grammar().add_option("-v,--update,--attr-value", request.value,
+                           "Set standby mode: on or off");
   run.grammar()
-      .add_option("-l,--lifetime", asked.lifetime,
+      .add_option("-l,--lifetime", request.lifetime,
                   "Lifetime of the node attribute: reboot or forever")
       .one_of({"reboot", "forever"});
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  const auto snapshot = load(run, asked);
+  const auto snapshot = load(run, request);
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  return asked.value || asked.remove ? set_standby(run, asked, *snapshot)
-                                     : show_standby(run, asked, snapshot->cib);
+  return request.value || request.remove ? set_standby(run, request, *snapshot)
+                                         : show_standby(run, request, snapshot->cib);
 }
 
 int crm_failcount(int argc, char** argv) {
   Run run("crm_failcount");
-  StandbyOptions asked;
-  add_common_options(run, asked);
-  run.grammar().add_option("-r,--resource,--resource-id", asked.resource, "Resource ID").required();
-  run.grammar().add_option("-n,--operation", asked.operation,
+  StandbyOptions request;
+  add_common_options(run, request);
+  run.grammar()
+      .add_option("-r,--resource,--resource-id", request.resource, "Resource ID")
+      .required();
+  run.grammar().add_option("-n,--operation", request.operation,
                            "Apply only to failures of this operation");
-  run.grammar().add_option("-I,--interval", asked.interval, "Interval of the operation");
+  run.grammar().add_option("-I,--interval", request.interval, "Interval of the operation");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  if (asked.query == asked.remove) {
+  if (request.query == request.remove) {
     return run.print_error(
         fail(Errc::invalid_input, "specify exactly one of --query and --delete"));
   }
-  const auto snapshot = load(run, asked);
+  const auto snapshot = load(run, request);
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  if (asked.remove && !asked.operation.empty()) {
+  if (request.remove && !request.operation.empty()) {
     const int code = run.set_transient(
-        asked.node, {.name = "fail-count-" + failures_of(asked), .value = std::nullopt});
+        request.node, {.name = "fail-count-" + failures_of(request), .value = std::nullopt});
     return code == kOk
-               ? run.set_transient(asked.node, {.name = "last-failure-" + failures_of(asked),
-                                                .value = std::nullopt})
+               ? run.set_transient(request.node, {.name = "last-failure-" + failures_of(request),
+                                                  .value = std::nullopt})
                : code;
   }
-  const auto forget = [&asked](const Snapshot& at) {
-    return cib_edit::forget_history(at.cib, {asked.resource, asked.node},
+  const auto forget = [&request](const Snapshot& at) {
+    return cib_edit::forget_history(at.cib, {request.resource, request.node},
                                     cib_edit::Forget::failures);
   };
-  return asked.query ? show_failures(run, asked) : run.carry_out(*snapshot, forget);
+  return request.query ? show_failures(run, request) : run.perform(*snapshot, forget);
 }
 
 }  // namespace mainstay::cli::crm

@@ -48,7 +48,7 @@ int no_such_ticket(Run& run, const std::string& ticket) {
   return run.print_error(kNoSuch, "No such ticket '" + ticket + "'");
 }
 
-int tell_attribute(Run& run, const TicketOptions& request, const Snapshot& snapshot) {
+int print_attribute(Run& run, const TicketOptions& request, const Snapshot& snapshot) {
   const pugi::xml_attribute found =
       state_of(snapshot, request.ticket).attribute(request.attribute.c_str());
   const std::string value = found ? found.value() : request.fallback;
@@ -117,7 +117,7 @@ int show_constraints(Run& run, const TicketOptions& request, const Snapshot& sna
   return kOk;
 }
 
-/// Who gives a ticket by hand is not asked whether another site has it.
+/// A manual grant does not check whether another site has the ticket.
 int refuse_without_force(Run& run, const std::string& ticket, bool grants) {
   run.print(grants
                 ? formatted("This command cannot check whether '{0}' is already granted to another "
@@ -154,7 +154,7 @@ int change(Run& run, const TicketOptions& request) {
   if (grants && !was_granted) {
     values["last-granted"] = std::to_string(to_unix_seconds(snapshot->now.utc));
   }
-  const int code = run.carry_out(*snapshot, [&](const Snapshot& /*at*/) {
+  const int code = run.perform(*snapshot, [&](const Snapshot& /*at*/) {
     return request.forget ? cib_edit::forget_ticket(request.ticket)
                           : cib_edit::change_ticket(request.ticket, values);
   });
@@ -197,7 +197,7 @@ int serve(Run& run, const TicketOptions& request) {
     return run.print_error(known.error());
   }
   if (!request.attribute.empty()) {
-    return tell_attribute(run, request, known->snapshot);
+    return print_attribute(run, request, known->snapshot);
   }
   if (request.xml) {
     return show_xml(run, request, known->snapshot);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What crm_simulate assumes to have happened, and how it tells of it. Pure.
+// The events that crm_simulate injects, and its messages for them. Pure.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// iso8601: reads dates, durations and periods, and says what they mean.
+// iso8601: parses and prints dates, durations and periods.
 #include <optional>
 #include <string>
 

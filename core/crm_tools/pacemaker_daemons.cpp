@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// pacemaker-based, -controld, -fenced, -schedulerd: what other tools ask them for, the
-// description of the cluster's options.
+// pacemaker-based, -controld, -fenced, -schedulerd: only the metadata of the cluster's options,
+// which other tools request from them.
 #include <unistd.h>
 
 #include <string>

@@ -36,7 +36,7 @@ Result<std::vector<model::AgentName>> known_agents() {
   return names;
 }
 
-/// What `part` makes of each agent, each once; empty ones are left out.
+/// The distinct results of `part` for all agents, without empty ones.
 template <class Part>
 Result<Strings> parts_of_agents(Part part) {
   const auto names = known_agents();
@@ -51,7 +51,7 @@ Result<Strings> parts_of_agents(Part part) {
   return Strings(parts.begin(), parts.end());
 }
 
-/// As XML an element `list` with one `item` for each; if there are none, a complaint.
+/// In XML, an element `list` with one `item` for each. An empty list is an error.
 int write_output(Run& run, const Result<Strings>& args, const char* list,
                  const report::XmlLines::Attributes& attributes, const char* item, int code_of_none,
                  const std::string& problem) {

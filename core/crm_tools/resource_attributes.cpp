@@ -89,7 +89,7 @@ std::string redirection_message(const cib::Document& cib, const std::string& own
                    : "";
 }
 
-/// An empty value deletes. `text` receives what is to be printed once the change is applied.
+/// An empty value deletes. `text` receives the output to print after the change is applied.
 Result<CibChange> change_pairs(const Snapshot& at, const ResourceRequest& request,
                                const std::string& value, std::string& text) {
   CibChange all;
@@ -131,7 +131,7 @@ int change_parameter(Run& run, const ResourceRequest& request, const std::string
     return run.print_error(snapshot.error());
   }
   std::string text;
-  const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
+  const int code = run.perform(*snapshot, [&](const Snapshot& at) {
     return (request.on_element ? change_element : change_pairs)(at, request, value, text);
   });
   if (code == kOk) {

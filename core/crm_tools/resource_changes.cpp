@@ -36,7 +36,7 @@ int delete_resource(Run& run, const ResourceRequest& request) {
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  return run.carry_out(*snapshot, [&request](const Snapshot& at) {
+  return run.perform(*snapshot, [&request](const Snapshot& at) {
     const pugi::xml_node resource = cib_edit::find_resource(at.cib, request.resource);
     CibChange change;
     if (resource && request.element == resource.name()) {

@@ -60,7 +60,7 @@ int list_instances(Run& run, const ResourceRequest& /*asked*/) {
       names.push_back(resource.id);
     }
   }
-  run.tell_list("resource names", "resource", names);
+  run.output_list("resource names", "resource", names);
   return kOk;
 }
 
@@ -135,7 +135,7 @@ int locate(Run& run, const ResourceRequest& request) {
   return kOk;
 }
 
-/// What runs where, without headings; if nothing does, that.
+/// The resources and their nodes, without headings, or a note that none runs.
 std::string state_text(const ClusterState& state, const std::string& id) {
   report::StatusOptions options;
   options.only.resources = {id};
@@ -235,7 +235,7 @@ void print_operation(Run& run, const ClusterState& state, const model::NodeState
   run.xml().add("operation", attributes);
 }
 
-/// Where the node that is asked for is one of it.
+/// Also checks that the requested node exists.
 Result<KnownState> state_for(const Run& run, const ResourceRequest& request) {
   auto known = run.state();
   if (known && !request.node.empty() && known->state.find_node(request.node) < 0) {
@@ -270,18 +270,18 @@ int list_operations(Run& run, const ResourceRequest& request) {
   return kOk;
 }
 
-/// Whether a resource runs, and on a node that is asked for, there.
+/// Whether a resource runs, optionally on a given node.
 struct Query {
   int resource = -1;
   std::string node;
   bool runs = false;
 };
 
-void answer(Run& run, const ClusterState& state, const Query& question) {
-  const std::string& id = state.resource(question.resource).id;
-  const std::string where = question.node.empty() ? "" : " on host " + question.node;
-  run.print(formatted("Resource {} is {}running{}\n", id, question.runs ? "" : "not ", where));
-  for (const std::string& line : obstacles(state, question.resource)) {
+void answer(Run& run, const ClusterState& state, const Query& query) {
+  const std::string& id = state.resource(query.resource).id;
+  const std::string where = query.node.empty() ? "" : " on host " + query.node;
+  run.print(formatted("Resource {} is {}running{}\n", id, query.runs ? "" : "not ", where));
+  for (const std::string& line : obstacles(state, query.resource)) {
     run.print(line + "\n");
   }
 }
@@ -384,7 +384,7 @@ Strings secret_names(const model::NodeState& node, const std::string& id) {
   return {};
 }
 
-/// By which the cluster knows that parameters have changed.
+/// The cluster detects changed parameters by these digests.
 int print_digests(Run& run, const ResourceRequest& request) {
   const auto known = run.state();
   if (!known) {

@@ -20,7 +20,7 @@ void add_primitives(const model::ClusterState& state, int index, std::vector<int
   }
 }
 
-/// What is found on the way along the constraints of a resource.
+/// Receives the elements that a walk along the constraints of a resource finds.
 class Visitor {
  public:
   virtual ~Visitor() = default;

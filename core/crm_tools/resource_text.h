@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What crm_resource tells of a resource. Pure.
+// The output of crm_resource for one resource. Pure.
 #pragma once
 
 #include <string>
@@ -24,14 +24,14 @@ struct Whereabouts {
 std::vector<Whereabouts> whereabouts(const model::ClusterState& state,
                                      const std::vector<int>& primitives);
 
-/// Locations of a resource, what it is colocated with, and what is colocated with it, with the
-/// locations of these; `recursive`: what belongs to these, too. Of a part of a group or clone that
-/// of the whole, unless it alone is asked for.
+/// The locations of a resource, and its colocated resources in both directions with their
+/// locations. `recursive` also follows their constraints. For a member of a group or clone, it
+/// shows those of the whole, unless only the member is requested.
 std::string constraints_text(const model::ClusterState& state, int resource, bool recursive);
 void add_constraints(report::XmlLines& xml, const model::ClusterState& state, int resource,
                      bool recursive);
 
-/// Why a resource is not where it might be, as far as its own configuration says so.
+/// The settings of a resource that keep it from running somewhere.
 std::vector<std::string> obstacles(const model::ClusterState& state, int resource);
 /// The same as an element <check>.
 void add_check(report::XmlLines& xml, const model::ClusterState& state, int resource);

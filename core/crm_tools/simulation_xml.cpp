@@ -34,7 +34,7 @@ void each_use(const ClusterState& state, const scheduler::PlacementTrace& trace,
   }
 }
 
-/// What is left of each node once resources have taken theirs.
+/// The remaining capacity of each node after the assignments.
 std::vector<model::Values> rest_of(const ClusterState& state,
                                    const scheduler::PlacementTrace& trace) {
   std::vector<model::Values> rest;

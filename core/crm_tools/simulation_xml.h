@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What crm_simulate tells as XML, part by part; and what resources use of their nodes, as text.
+// The XML output of crm_simulate, part by part, and the utilization of nodes as text.
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// stonith_admin: fences a node, confirms that one is off, tells who was fenced and what there is to
-// fence with, and registers devices and levels.
+// stonith_admin: fences a node, confirms that one is off, lists the fencing history and the
+// devices, and registers devices and levels.
 
 #include <algorithm>
 #include <array>
@@ -66,7 +66,7 @@ std::string client_of(const Run& run, const StonithOptions& request) {
 
 /// "registered fence devices", each of which is a "device".
 int print_list(Run& run, const Strings& names, const char* list, const char* what) {
-  run.tell_list(list, what, names);
+  run.output_list(list, what, names);
   run.print(formatted("{} fence {}{} found\n", names.size(), what, names.size() == 1 ? "" : "s"));
   return kOk;
 }
@@ -88,7 +88,7 @@ bool was_done(Run& run, const std::string& node, const std::string& action,
   });
 }
 
-/// Success says that the node has nothing any more: who asks goes on as if it were so.
+/// After a success, the caller relies on the node running nothing.
 int fence(Run& run, const StonithOptions& request, const std::string& node,
           const std::string& action) {
   if (was_done(run, node, action, request.tolerance)) {
@@ -138,7 +138,7 @@ int change_registration(Run& run, const StonithOptions& request) {
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  return run.carry_out(*snapshot, [&](const Snapshot& at) {
+  return run.perform(*snapshot, [&](const Snapshot& at) {
     if (!request.register_device.empty()) {
       return cib_edit::register_device(at.cib, request.register_device, request.agent,
                                        {request.parameters.begin(), request.parameters.end()});
@@ -207,7 +207,7 @@ int list_targets(Run& run, const StonithOptions& request) {
   return print_list(run, targets, "fence targets", "target");
 }
 
-/// Whether the device answers, asked from this host.
+/// Whether the device responds to this host.
 int query_device(Run& run, const StonithOptions& request) {
   const auto known = run.state();
   if (!known) {
@@ -277,7 +277,7 @@ int print_metadata(Run& run, const StonithOptions& request) {
   return kOk;
 }
 
-/// The agent's opinion of parameters; no device is asked.
+/// The agent validates the parameters without contacting a device.
 int validate(Run& run, const StonithOptions& request) {
   const auto info = ocf::describe_fence_agent({}, request.agent);
   if (!info) {
@@ -288,7 +288,7 @@ int validate(Run& run, const StonithOptions& request) {
   call.standard = "stonith";
   call.type = request.agent;
   call.parameters = request.parameters;
-  call.meta = {{agent::kTargetMeta, host_name()}};  // agents want to be told some plug
+  call.meta = {{agent::kTargetMeta, host_name()}};  // Agents require some plug.
   const ocf::ShellOutcome ended = ocf::run_fence_agent(call, *info, {}, {}, {});
   const bool valid = !ended.timed_out && ended.result.code == agent::OcfExitCode::success;
   if (!ended.result.reason.empty() && run.as_xml()) {
@@ -338,7 +338,7 @@ int print_history(Run& run, const StonithOptions& request) {
   return kOk;
 }
 
-/// The first that was asked for counts.
+/// The first requested action is run.
 int act(Run& run, const StonithOptions& request) {
   if (!request.missing_variables.empty()) {
     return run.print_error(kUsage, "Invalid option: -e " + request.missing_variables.front());

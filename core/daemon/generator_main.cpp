@@ -20,7 +20,8 @@ constexpr const char* kSbdEnabled = "/etc/systemd/system/corosync.service.requir
 constexpr const char* kSbdUnit = "/usr/lib/systemd/system/sbd.service";
 constexpr const char* kConflict = "[Unit]\nConflicts=mainstayd.service\n";
 
-/// What the units of sbd and Booth declare about pacemaker.service must hold for mainstayd, too.
+/// The dependencies that the units of sbd and Booth have on pacemaker.service must also hold for
+/// mainstayd.
 std::map<std::string, std::string> drop_ins() {
   std::error_code ignored;
   const bool uses_sbd = std::filesystem::exists(kSbdEnabled, ignored);

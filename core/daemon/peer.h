@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who is at the other end of the control socket, by the kernel's word.
+// The client of the control socket, as the kernel identifies it.
 #pragma once
 
 #include <sys/types.h>

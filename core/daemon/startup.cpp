@@ -70,7 +70,7 @@ void prepare_process(const Options& options) {
   }
   log_without_waiting();
   keep_freed_memory();
-  // What agents call asks this daemon.
+  // The tools that agents call connect to this daemon.
   // NOLINTNEXTLINE(concurrency-mt-unsafe)
   ::setenv("MAINSTAY_SOCKET", options.socket_path().c_str(), 1);
 }

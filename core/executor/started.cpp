@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::string_view kSuffix = ".json";
 
-/// What an action does to what is known here.
+/// The effect of an action on the record.
 enum class Effect : std::uint8_t { none, starts, changes_role, reloads, probes, stops };
 
 Effect effect_of(const model::ActionRequest& action) {
@@ -51,8 +51,8 @@ bool is_refused(model::OperationStatus status, int exit_code) {
            exit_code == model::kOcfErrConfigured));
 }
 
-/// Of the action, not of the resource. Where an earlier release has planned, it did not say: what
-/// the resource was not started with is then taken for the action's.
+/// Whether the parameter is the action's, not the resource's. An earlier release does not mark
+/// them, so any parameter that the start lacked is then treated as the action's.
 bool is_own(const model::ActionRequest& action, const std::string& name,
             const model::Values& started_with) {
   if (name == "OCF_CHECK_LEVEL") {
@@ -68,7 +68,7 @@ bool is_gone(const model::ActionRequest& action) {
   return action.parameters.empty();
 }
 
-/// Mostly so, and asked before each monitor: copies nothing.
+/// Usually true, and checked before each monitor, so it copies nothing.
 bool is_as_started(const model::ActionRequest& requested, const Started& entry) {
   std::size_t equal = 0;
   for (const auto& [name, value] : requested.parameters) {
@@ -80,15 +80,15 @@ bool is_as_started(const model::ActionRequest& requested, const Started& entry) 
       ++equal;
     }
   }
-  const bool is_told = !is_gone(requested) ||
-                       std::all_of(entry.meta.begin(), entry.meta.end(), [&](const auto& value) {
-                         return requested.meta.contains(value.first);
-                       });
-  return is_told && requested.agent == entry.agent && equal == entry.parameters.size();
+  const bool is_known = !is_gone(requested) ||
+                        std::all_of(entry.meta.begin(), entry.meta.end(), [&](const auto& value) {
+                          return requested.meta.contains(value.first);
+                        });
+  return is_known && requested.agent == entry.agent && equal == entry.parameters.size();
 }
 
-/// What a clone's agent must know to end an instance, and who runs the agent. The rest is of one
-/// action, or nothing that an agent asks for.
+/// The attributes that a clone's agent needs to stop an instance, and the choice of implementation.
+/// The others concern one action, or no agent reads them.
 bool is_lasting(std::string_view meta) {
   constexpr std::array<std::string_view, 6> kBeginnings = {"clone",  "interleave", "promoted",
                                                            "master", "globally",   "agent"};

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What runs on this host, and as what it was started: whatever is done to a resource until it is
-// started again concerns that, not what the configuration has become.
+// The resources that run on this node, with the agent and parameters of their starts. All actions
+// until the next start use these, even if the configuration has changed.
 #pragma once
 
 #include <cstddef>
@@ -29,12 +29,12 @@ struct Started {
   bool operator==(const Started&) const = default;
 };
 
-/// A resource without an entry, started by a release that kept none, is what the cluster says that
-/// it is: the first probe that finds it active makes its entry.
+/// A resource that an earlier release started may have no entry. The first probe that finds it
+/// active creates one from the cluster's configuration.
 ///
-/// Entries outlive the daemon in files of one folder, which only root may read (there are passwords
-/// among the parameters) and which a reboot empties. Writing one blocks the caller; the folder is
-/// in /run, which is memory, so that nothing waits for a disk.
+/// Entries outlive the daemon as files in one directory. Only root may read it, because parameters
+/// include passwords, and a reboot empties it. A write blocks the caller, but the directory is in
+/// /run, so it waits for no disk.
 class StartedResources {
  public:
   static constexpr std::size_t kMaxCount = 50'000;
@@ -43,10 +43,11 @@ class StartedResources {
   /// Reads what an earlier daemon left. An empty `directory`: entries live as long as this does.
   StartedResources(Files& files, std::string directory);
 
-  /// The action as what runs here needs it; nothing where that is as it was asked for.
+  /// The action with the agent and parameters of the running resource. None if the request has
+  /// them.
   std::optional<model::ActionRequest> fitted(const model::ActionRequest& requested) const;
-  /// Whether a probe that was fitted has found that this does not run: it has to look for what was
-  /// asked for, too.
+  /// Whether a fitted probe has found the resource stopped. The probe must then also run as
+  /// requested.
   static bool is_over(const model::ActionRequest& fitting, model::OperationStatus status,
                       int exit_code);
 
@@ -67,7 +68,7 @@ class StartedResources {
   /// An error means that a start or promotion could not be recorded. The action must then fail
   /// without running, because the next daemon would have no evidence of it.
   Status begins(const model::ActionRequest& action);
-  /// After it ran, as `action` says.
+  /// Records the result of `action`.
   void ended(const model::ActionRequest& action, model::OperationStatus status, int exit_code);
   void forget(const std::string& resource);
 

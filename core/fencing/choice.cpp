@@ -11,7 +11,7 @@
 namespace mainstay::fencing {
 namespace {
 
-constexpr std::size_t kMostAttempts = 64;
+constexpr std::size_t kMaxAttempts = 64;
 
 bool is_query(const Attempt& attempt) {
   return attempt.action == "list" || attempt.action == "status";
@@ -74,7 +74,7 @@ class Choice {
     return found == config_.devices.end() ? nullptr : &*found;
   }
 
-  /// The last that is known of the device; nobody knows what a lost one did.
+  /// The device's last attempt with a known outcome.
   const Attempt* tried(const Device& by, const std::string& action) const {
     const Attempt* last = nullptr;
     for (const Attempt& it : fencing_.attempts) {
@@ -102,7 +102,7 @@ class Choice {
   /// Nothing where that node has had its chance.
   std::optional<Next> attempt(const Device& by, const std::string& action,
                               const std::string& place) const {
-    if (fencing_.attempts.size() >= kMostAttempts || tried_from(by, action, place) != nullptr) {
+    if (fencing_.attempts.size() >= kMaxAttempts || tried_from(by, action, place) != nullptr) {
       return std::nullopt;
     }
     // The cluster's own delay is waited once, before the first that can do harm.
@@ -135,14 +135,15 @@ class Choice {
     return std::nullopt;
   }
 
-  /// Whether it can fence the target, as far as that node knows; none: it must ask.
+  /// Whether it can fence the target, by that node's results. None if the node must query the
+  /// device.
   std::optional<bool> is_capable(const Device& by, const std::string& place) const {
     const Device there = as_on_node(by, place);
-    const std::string question = query_of(there);
-    if (question.empty()) {
+    const std::string query = query_of(there);
+    if (query.empty()) {
       return can_fence(there, fencing_.target);
     }
-    const Attempt* answer = tried_from(by, question, place);
+    const Attempt* answer = tried_from(by, query, place);
     return answer == nullptr ? std::nullopt : std::optional(answer->outcome == Outcome::succeeded);
   }
 
@@ -157,7 +158,7 @@ class Choice {
     return next || watchdog == nullptr ? next : attempt(*watchdog, fencing_.action);
   }
 
-  /// One node after the other; where a device does not answer in time, it does for nobody.
+  /// Tries one node after the other. A device that times out is not tried from further nodes.
   std::optional<Next> by_any_agent() const {
     std::size_t limit = 0;
     for (const Device& it : config_.devices) {
@@ -249,8 +250,8 @@ class Choice {
     return std::holds_alternative<Attempt>(next) ? next : Succeeded{delegate};
   }
 
-  /// Also true for a device of a level that then failed. Only the agent's host can tell whether a
-  /// deferred reboot has left the target off.
+  /// Also true for a device of a level that then failed. Only the agent's host can determine
+  /// whether a deferred reboot has left the target off.
   bool awaits_power_on(const Device& by) const {
     return fencing_.action == "reboot" && !stays_off(by) &&
            (has_succeeded(by, "off") || (config_.defers_power_on && has_succeeded(by, "reboot")));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a fencing does next. Follows from what was tried and from what the cluster has, so that
-// another node can go on at any moment.
+// The next step of a fencing operation. It follows from the attempts so far and the cluster's
+// devices, so that another node can continue at any moment.
 #pragma once
 
 #include <cstdint>
@@ -17,22 +17,22 @@ struct Wait {
   bool operator==(const Wait&) const = default;
 };
 struct Succeeded {
-  std::string delegate;  ///< who did the last that was needed
+  std::string delegate;  ///< the node that ran the last required step
   bool operator==(const Succeeded&) const = default;
 };
 struct Failed {
-  std::string reason;  ///< which devices were tried, and what they said
+  std::string reason;  ///< the devices that were tried, with their errors
   bool operator==(const Failed&) const = default;
 };
 using Next = std::variant<Wait, Attempt, Succeeded, Failed>;
 
 /// With a topology: the first level of which every device succeeds; a reboot by several devices is
 /// "off" for all and then "on". Without: each device that can fence the target, from the best node,
-/// then from the others; one whose parameters do not name its targets is asked for them first.
-/// `random` is for the delay of the attempt.
+/// then from the others. A device whose parameters do not name its targets is queried for them
+/// first. `random` is for the delay of the attempt.
 Next next(const Fencing& fencing, const FencingConfig& config, std::uint64_t random);
 
-/// Whether a device was told to switch the target. False if no device was usable for it.
+/// Whether a device received an action for the target. False if no device was usable for it.
 bool reached_device(const Fencing& fencing);
 
 /// Completes a reboot that succeeded with Means::defers_power_on: each device that switched the

@@ -29,8 +29,8 @@ struct Device {
   model::Values parameters{};
   /// Nodes that may run it and are there, those first where it was seen to work.
   std::vector<std::string> places{};
-  /// A node may use what it shares with others only once this device has switched it "on", which
-  /// the node itself asks for (fence_scsi).
+  /// A node may use shared storage only after this device has unfenced it. The node runs that "on"
+  /// action itself (fence_scsi).
   bool unfences = false;
   DeviceKind kind = DeviceKind::agent;
   bool force_shell = false;  ///< agent-implementation=shell
@@ -48,16 +48,16 @@ inline bool uses(const Attempt& attempt, const Device& device) {
   return attempt.kind == device.kind && attempt.device == device.id;
 }
 
-/// The action by which the device itself says whether it can fence a node: "list" or "status".
-/// Empty: its parameters say it. An agent that cannot list is of use for none.
+/// The action that queries whether the device can fence a node: "list" or "status". Empty if its
+/// parameters decide that. An agent that cannot list can then fence no node.
 std::string query_of(const Device& device);
-/// What its parameters say; false where the device must be asked.
+/// By its parameters. False if the device must be queried.
 bool can_fence(const Device& device, std::string_view target);
 
-/// What the device calls the target: its port in pcmk_host_map, or its name.
+/// The device's name for the target: its port in pcmk_host_map, or the node name.
 std::string port_of(const Device& device, const std::string& target);
 
-/// What is waited before `action`: pcmk_delay_base and a random part up to pcmk_delay_max.
+/// The delay before `action`: pcmk_delay_base and a random part up to pcmk_delay_max.
 Duration delay_of(const Device& device, const std::string& target, std::string_view action,
                   std::uint64_t random);
 

@@ -125,8 +125,8 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
   return devices;
 }
 
-/// None where the target has no watchdog, or one that is too slow for the time that the cluster
-/// waits. A remote node that knows of no active resource does not reset itself.
+/// None if the target has no watchdog, or one that is too slow for the time that the cluster waits.
+/// A remote node without an active resource does not reset itself.
 std::optional<Device> watchdog_of(const cib::Document& document, const ClusterState& state,
                                   const std::string& target, Places places) {
   const Duration wait = cib::cluster_duration(document, "fencing-watchdog-timeout");
@@ -213,7 +213,8 @@ bool matches(const std::string& pattern, const std::string& name) {
   return found;
 }
 
-/// Of the configuration alone: what a node says of itself must not change who may fence it.
+/// Only from the configuration. A node's transient attributes must not change which devices may
+/// fence it.
 std::string permanent_attribute(const pugi::xml_node& configuration, const std::string& node,
                                 const char* name) {
   const pugi::xml_node entry =

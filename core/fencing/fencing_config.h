@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a cluster has to fence with, read from its CIB.
+// A cluster's fence devices and levels, read from its CIB.
 #pragma once
 
 #include <string>
@@ -27,7 +27,7 @@ struct FencingConfig {
   /// priority-fencing-delay, where it applies: of two halves that fence each other, the one with
   /// the more important resources is to survive.
   Duration delay{0};
-  /// The target's attributes that say with which devices it was unfenced, once that is done.
+  /// The attributes that record on the target which devices have unfenced it.
   model::Values unfenced_attributes{};
   /// A reboot has succeeded as soon as the target is off; next_power_on() decides the rest.
   bool defers_power_on = false;

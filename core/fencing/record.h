@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A fencing from the demand to its end: what was asked for and what was tried.
+// A fencing operation from its request to its end, with all attempts.
 #pragma once
 
 #include <optional>
@@ -10,7 +10,7 @@
 
 namespace mainstay::fencing {
 
-/// `lost`: whoever ran the agent is gone, and nobody knows what the device did.
+/// `lost`: the node that ran the agent has left, and the device's result is unknown.
 enum class Outcome { running, succeeded, failed, timed_out, lost };
 
 /// The built-in watchdog device runs no agent: the target resets itself within the attempt's delay.
@@ -21,7 +21,7 @@ enum class DeviceKind { agent, watchdog };
 /// succeeds without the agent otherwise.
 inline constexpr const char* kAutomaticOn = "automatic-on";
 
-/// One device that one node has asked for one action.
+/// One action of one device, run from one node.
 struct Attempt {
   std::string device{};
   std::string action{};  ///< reboot, off or on
@@ -51,7 +51,7 @@ struct Fencing {
   /// Names the target's life as a member when this began; empty: it was none.
   std::string session{};
   std::string action{};  ///< reboot or off; or on, which unfences a node that is there
-  std::string client{};  ///< who wants it: a program
+  std::string client{};  ///< the requesting program
   std::string origin{};  ///< and its node
   std::vector<Attempt> attempts{};
   Timing timing{};
@@ -64,14 +64,14 @@ struct PastFencing {
   std::string action{};
   std::string client{};
   std::string origin{};
-  std::string delegate{};  ///< the node that did it; "a human": somebody has confirmed it
+  std::string delegate{};  ///< the node that ran it, or "a human" for a confirmation
   bool succeeded = false;
   std::string reason{};  ///< of a failure
   WallTime ended{};
   bool operator==(const PastFencing&) const = default;
 };
 
-/// Who did what an operator confirms, in Pacemaker's words.
+/// Pacemaker's name for the delegate of a confirmation.
 inline constexpr const char* kHuman = "a human";
 
 }  // namespace mainstay::fencing

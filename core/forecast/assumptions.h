@@ -13,14 +13,14 @@ class xml_node;
 
 namespace mainstay::forecast {
 
-/// What is assumed; empty fields assume nothing.
+/// Empty fields assume nothing.
 struct Assumptions {
   std::string standby{};    ///< a node goes to standby
   std::string node_down{};  ///< a node is lost
   std::string failure{};    ///< RESOURCE@NODE[=EXIT CODE]: a monitor fails
   std::string quorum{};     ///< "yes" or "no"
   std::string fenced{};     ///< an administrator requests the fencing of a node
-  Words stopped{};          ///< the cluster is stopped on these nodes
+  Strings stopped{};        ///< the cluster is stopped on these nodes
   bool operator==(const Assumptions&) const = default;
 };
 

@@ -29,7 +29,7 @@ Strings members_of(const model::ClusterState& state) {
   return names;
 }
 
-/// Of the device that is tried first, even if it is asked before whom it can fence.
+/// Of the device that is tried first, even if it is first queried for its targets.
 std::string delay_of(const FencingConfig& config, const std::string& node) {
   const fencing::Fencing trial{.id = {}, .target = node, .action = "off"};
   const fencing::Next first = fencing::next(trial, config, 0);

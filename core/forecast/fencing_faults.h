@@ -11,7 +11,7 @@ namespace mainstay::forecast {
 /// One sentence each. `state`: as it was read from `cib`.
 Strings fencing_faults(const cib::Document& cib, const model::ClusterState& state);
 
-/// Those of the faults that say that a node cannot be fenced, or probably not.
+/// The faults that show that a node certainly or probably cannot be fenced.
 Strings unfenceable_nodes(const cib::Document& cib, const model::ClusterState& state);
 
 /// The devices that have worked on no node yet with the parameters that they have now. Whether

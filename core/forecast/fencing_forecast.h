@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What would fence a node. The answer comes from the code that fences (fencing::next), played to
-// its end, so that `plan`, `verify` and `import` cannot promise more than the cluster does.
+// The devices that would fence a node. The forecast runs the real code (fencing::next) to its end,
+// so that `plan`, `verify` and `import` cannot promise more than the cluster does.
 #pragma once
 
 #include <map>

@@ -26,8 +26,8 @@ Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted);
 Result<cib_edit::CibChange> constraint_for(const cib::Document& cib, const Move& move);
 Result<cib_edit::CibChange> without_constraint(const cib::Document& cib, const Move& move);
 
-/// Whether it would arrive, and stay without the constraint; `strict`: and nothing else would
-/// happen then either. Errors: Errc::conflict says what would happen instead.
+/// Whether it would arrive, and stay without the constraint. With `strict`, nothing else may happen
+/// then either. Errors: Errc::conflict describes what would happen instead.
 Status foresee(const cib::Document& cib, LocalTime now, const Move& move, bool strict);
 
 }  // namespace mainstay::forecast

@@ -22,7 +22,7 @@ bool runs_whole(const cib::Document& cib, const model::ClusterState& state, cons
   return !primitives.empty() && std::ranges::all_of(primitives, runs);
 }
 
-/// Where the cluster was told not to act, nothing has gone wrong.
+/// It is no failure if the configuration forbids the cluster to act.
 bool is_held(const cib::Document& cib, const model::ClusterState& state, const std::string& id) {
   const auto is_unmanaged = [&state](const pugi::xml_node& primitive) {
     return std::ranges::any_of(state.resources, [&](const model::Resource& each) {

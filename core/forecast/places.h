@@ -19,8 +19,8 @@ Result<Strings> active_nodes(const cib::Document& cib, LocalTime now, const std:
 /// "is running on node 'node1'", "is not running on any node".
 std::string whereabouts_text(const Strings& nodes, bool promoted = false);
 
-/// A sentence for each resource. Errors: Errc::conflict, with those that are not as expected and
-/// the command that tells why; maintenance and the like excuse them.
+/// A sentence for each resource. Errors: Errc::conflict lists those that are not as expected, and
+/// the command that explains why. Maintenance and similar settings excuse them.
 Result<Strings> outcomes(const cib::Document& cib, LocalTime now,
                          const std::vector<cib_edit::Expectation>& expected);
 

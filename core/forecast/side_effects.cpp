@@ -11,8 +11,8 @@
 
 namespace mainstay::forecast {
 
-Result<Words> others_disturbed(const cib::Document& cib, const cib::Change& change,
-                               const Words& meant, LocalTime now, bool also_moved) {
+Result<Strings> others_disturbed(const cib::Document& cib, const cib::Change& change,
+                                 const Strings& meant, LocalTime now, bool also_moved) {
   cib::Document changed = cib;
   if (const Status applied = changed.apply(change, {}, now.utc); !applied) {
     return applied.error();
@@ -22,7 +22,7 @@ Result<Words> others_disturbed(const cib::Document& cib, const cib::Change& chan
     return next.error();
   }
   using Verb = model::Decision::Verb;
-  Words others;
+  Strings others;
   for (const model::Decision& decision : next->graph.decisions) {
     const std::string id = decision.subject.substr(0, decision.subject.find(':'));
     const bool is_moved = decision.verb == Verb::move || decision.verb == Verb::migrate;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a change, or the loss of stickiness, would do to other resources.
+// The effects of a change, or of the loss of stickiness, on other resources.
 #pragma once
 
 #include <map>
@@ -13,8 +13,8 @@ namespace mainstay::forecast {
 
 /// Which resources other than `meant` that change would stop, restart, demote or, with
 /// `also_moved`, move.
-Result<Words> others_disturbed(const cib::Document& cib, const cib::Change& change,
-                               const Words& meant, LocalTime now, bool also_moved = true);
+Result<Strings> others_disturbed(const cib::Document& cib, const cib::Change& change,
+                                 const Strings& meant, LocalTime now, bool also_moved = true);
 
 /// Which resources would be elsewhere if none held on to its node: the outermost ones, and where.
 std::map<std::string, std::string> better_places(const cib::Document& cib,

@@ -20,7 +20,7 @@
 namespace mainstay::report {
 namespace {
 
-/// Each host tells of the same thing when it hears of it.
+/// Each node logs the same event when it receives it.
 constexpr WallTime::duration kSameMoment = std::chrono::seconds(2);
 
 struct Event {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `mainstay events`: what happened in the cluster, told once, from the logs of all its hosts.
+// `mainstay events`: the cluster's events from the logs of all nodes, without duplicates.
 #pragma once
 
 #include <string>
@@ -10,8 +10,8 @@
 
 namespace mainstay::report {
 
-/// A moment as people say it, in journalctl's words: "yesterday 22:00" is a date and a time. What
-/// it knows itself stays.
+/// Converts a colloquial time for journalctl: "yesterday 22:00" becomes a date and a time. Forms
+/// that journalctl accepts are unchanged.
 std::string journal_moment(const std::string& output, LocalTime now);
 
 /// The incidents, and between them the events that belong to none.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the history takes from the scheduler: the services, and the reasons for stopping them.
+// The scheduler's input to the history: the services, and the reasons for stopping them.
 #pragma once
 
 #include <map>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What hosts tell of the past: their journals, asked for and read.
+// Requests and parses the journals of nodes.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +17,8 @@ namespace mainstay::report {
 /// A node returns at most this much of its journal: the newest part. orders.sh has the same number.
 inline constexpr std::size_t kMaxJournalBytes = 15UL << 20U;
 
-/// If `journal`, the output of the order "journal" or "audit" on `host`, has reached the limit:
-/// removes its partial first line and returns a warning that says which entries are missing.
+/// If `journal`, the output of the node command "journal" or "audit" on `host`, has reached the
+/// limit: removes its partial first line and returns a warning that names the missing entries.
 /// Otherwise returns "".
 std::string note_truncation(const std::string& host, std::string& journal);
 

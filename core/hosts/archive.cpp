@@ -15,7 +15,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kArchive = "archive";  ///< beside the folder of its files
+constexpr const char* kArchive = "archive";  ///< beside the directory of its files
 constexpr const char* kContent = "content";
 
 Status run_tar(const std::vector<std::string>& arguments) {
@@ -85,7 +85,7 @@ Result<Files> unpack(const std::string& archive) {
     if (entry.is_symlink() || !entry.is_regular_file()) {
       continue;
     }
-    auto text = read_file(entry.path(), kMostInFile);
+    auto text = read_file(entry.path(), kMaxFileSize);
     if (!text) {
       return text.error();
     }

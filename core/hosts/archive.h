@@ -17,7 +17,7 @@ inline constexpr std::size_t kMaxArchive = 64UL << 20U;  ///< bytes, compressed
 /// A .tar.bz2.
 Result<std::string> pack(const Files& files);
 
-/// Compressed in any way that tar knows. Only plain files count. Errors: what tar says.
+/// Accepts any compression that tar supports. Returns only regular files. Errors: those of tar.
 Result<Files> unpack(const std::string& archive);
 
 }  // namespace mainstay::cli

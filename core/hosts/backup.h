@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `config restore`: a cluster becomes what it was; and what a support engineer wants to see of it.
+// `config restore`, and the data that a report shows about a cluster.
 #pragma once
 
 #include "core/cib/document.h"

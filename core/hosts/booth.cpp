@@ -31,7 +31,7 @@ std::string_view bare(std::string_view text) {
 
 struct BoothLine {
   std::string_view text;
-  std::string_view name;  ///< empty: it says nothing
+  std::string_view name;  ///< empty if there is none
   std::string_view value;
 };
 
@@ -155,9 +155,9 @@ Strings booth_tickets(const std::string& conf) {
 }
 
 Result<std::string> with_booth_ticket(const std::string& conf, const Strings& args, bool force) {
-  constexpr std::size_t kLongestName = 63;
+  constexpr std::size_t kMaxName = 63;
   const std::string ticket = args.empty() ? "" : args.front();
-  if (!consists_of(ticket, "-") || ticket.size() > kLongestName) {
+  if (!consists_of(ticket, "-") || ticket.size() > kMaxName) {
     return fail(Errc::invalid_input, "booth ticket name '" + ticket +
                                          "' is not valid, use up to 63 letters, digits or dashes");
   }

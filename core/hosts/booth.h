@@ -37,7 +37,7 @@ Strings booth_tickets(const std::string& conf);
 Result<std::string> with_booth_ticket(const std::string& conf, const Strings& args, bool force);
 Result<std::string> without_booth_ticket(const std::string& conf, const std::string& ticket);
 
-/// What runs Booth with that configuration in a cluster; empty: there is none.
+/// The resources that run Booth with that configuration. Empty if there are none.
 struct BoothSite {
   std::string service;
   std::string address_resource;  ///< where the two are alone in their group

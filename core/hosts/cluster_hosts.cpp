@@ -24,7 +24,7 @@ namespace {
 
 using corosync_conf::ConfSection;
 
-/// What became of it, as whoever asks several hosts tells it.
+/// The outcome in the form that is common to all hosts.
 RemoteOutcome outcome_of(const std::string& node, const HostOutcome& reported) {
   RemoteOutcome outcome;
   outcome.host = node;
@@ -92,7 +92,7 @@ HostOutcome end_here(Result<Process>& running) {
   return {ended.exit_status, std::move(ended.output), std::move(ended.errors)};
 }
 
-/// corosync.conf knows the address of a node whose name does not resolve.
+/// corosync.conf has the address of a node whose name does not resolve.
 bool leads_here(const std::string& name) {
   if (const auto conf = configured_cluster()) {
     for (const corosync_conf::ConfNode& node : conf->nodes) {
@@ -243,7 +243,7 @@ RemoteCommand over_ssh(const std::string& node, const HostAction& action) {
   return {node, command_for(std::get<NodeCommand>(action)).value_or({"false"}), ""};
 }
 
-/// Those whose gate's key is known, and what they are asked.
+/// The requests for the nodes whose host key is known.
 std::vector<api::HostRequest> requests_to_gates(const Strings& nodes, const HostAction& action,
                                                 Way way) {
   const auto known = api::read_known_hosts(RebootState::kKnownHosts);
@@ -261,7 +261,7 @@ std::vector<api::HostRequest> requests_to_gates(const Strings& nodes, const Host
 std::vector<RemoteOutcome> by_gates(const std::vector<api::HostRequest>& requests,
                                     const RemoteOptions& options,
                                     const std::function<void()>& meanwhile) {
-  const std::vector<api::HostResponse> responses = ask_gates(
+  const std::vector<api::HostResponse> responses = query_api_servers(
       requests,
       {.connect = std::min<Duration>(options.connect_timeout, api::HostTimeouts{}.connect),
        .all = options.timeout},
@@ -308,7 +308,7 @@ void excuse_older_release(RemoteOutcome& outcome, const HostAction& action) {
   }
 }
 
-/// ssh's own failure says nothing of the other way.
+/// The error of ssh does not mention the alternative, the API server.
 void explain_ssh(RemoteOutcome& outcome) {
   constexpr int kFailureOfSsh = 255;
   if (outcome.exit_status == kFailureOfSsh && outcome.error) {

@@ -32,7 +32,8 @@ Strings names_of(const corosync_conf::CorosyncConf& conf);
 /// The nodes in corosync.conf, or this host alone. Prints a warning after a read error.
 Strings hosts_of_cluster();
 
-/// The same; with --skip-offline without those that do not answer, which are told.
+/// The same. With --skip-offline, omits the nodes that do not respond, and prints a warning for
+/// each.
 Strings hosts_for(const Invocation& invocation);
 Strings those_reached(const Invocation& invocation, Strings hosts);
 
@@ -48,7 +49,7 @@ enum class Way {
 /// --via. Errors: bad words.
 Result<Way> way_of(const Invocation& invocation);
 
-/// Does and tells each step in turn; the program's exit code. Ends at the first step that fails.
+/// Runs and reports each step in turn, until one fails. Returns the program's exit code.
 int execute(const Procedure& procedure, Way way = Way::automatic);
 
 /// Outcomes stand in the order of the nodes.
@@ -62,10 +63,10 @@ std::string reason_in(const api::HostResponse& response);
 /// Whether a node command has failed because the node's release does not have it.
 bool is_older_release(const RemoteOutcome& outcome);
 
-/// What an order came to here.
+/// Runs the action on this host.
 HostOutcome do_here(const HostAction& action);
 
-/// Tells what went wrong where; true if nothing did.
+/// Prints the error of each host. True if there is none.
 bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& what);
 
 }  // namespace mainstay::cli

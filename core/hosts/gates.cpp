@@ -53,12 +53,12 @@ Result<std::vector<HostResponse>> responses_to(
 }
 
 std::vector<HostRequest> queries_to(const Strings& hosts, const api::KnownHosts& known) {
-  const std::string question = encode(NodeCommand{"show-conf"}).value_or("");
+  const std::string query = encode(NodeCommand{"show-conf"}).value_or("");
   std::vector<HostRequest> requests;
   for (const std::string& host : hosts) {
-    requests.push_back(api::request_to(known, host, "/api/v1/hosts/self", question));
+    requests.push_back(api::request_to(known, host, "/api/v1/hosts/self", query));
     if (requests.back().keys.empty()) {
-      requests.back().body.clear();  // whoever answers under that name is asked nothing
+      requests.back().body.clear();  // No command is sent to a host whose key is unknown.
     }
   }
   return requests;
@@ -79,9 +79,9 @@ Status check_certificate(const std::string& pem) {
   return checked ? Status(Done{}) : checked.error();
 }
 
-std::vector<HostResponse> ask_gates(const std::vector<HostRequest>& requests,
-                                    const api::HostTimeouts& timeout,
-                                    const std::function<void()>& meanwhile) {
+std::vector<HostResponse> query_api_servers(const std::vector<HostRequest>& requests,
+                                            const api::HostTimeouts& timeout,
+                                            const std::function<void()>& meanwhile) {
   auto responses = responses_to(requests, timeout, meanwhile);
   return responses ? std::move(*responses)
                    : std::vector(requests.size(), HostResponse{.error = responses.error()});
@@ -165,7 +165,7 @@ Result<std::vector<GateState>> gate_states(const Strings& hosts, const api::Host
 }
 
 std::vector<GateState> gate_states_soon(bool thoroughly) {
-  // A host that is off says nothing; one whose gate hangs lets others connect.
+  // A host that is off never responds. A hung API server still accepts connections.
   constexpr api::HostTimeouts kHurry{.connect = std::chrono::milliseconds(250),
                                      .all = std::chrono::milliseconds(750)};
   const auto known = api::read_known_hosts(RebootState::kKnownHosts);

@@ -19,9 +19,9 @@ Result<std::string> own_key(const char* file = "host.pem");
 /// Whether the text has a private key and its certificate.
 Status check_certificate(const std::string& pem);
 
-/// All at once. Responses stand in the order of the requests. `meanwhile` is called exactly once,
-/// while the requests are under way.
-std::vector<api::HostResponse> ask_gates(
+/// Sends the requests concurrently. The responses are in the order of the requests. `meanwhile` is
+/// called exactly once, while the requests are under way.
+std::vector<api::HostResponse> query_api_servers(
     const std::vector<api::HostRequest>& requests, const api::HostTimeouts& timeout = {},
     const std::function<void()>& meanwhile = [] {});
 

@@ -6,7 +6,7 @@
 
 namespace mainstay::cli {
 
-/// Both cluster managers are in maintenance mode meanwhile; `cib` must say so for mainstay.
+/// Both cluster managers are in maintenance mode meanwhile; `cib` must set it for mainstay.
 Procedure take_over(const Strings& hosts, const HostFile& cib);
 
 }  // namespace mainstay::cli

@@ -29,8 +29,8 @@ constexpr std::chrono::seconds kJournalTimeout{20};
 constexpr std::size_t kMaxPeriod = 4096;
 constexpr std::size_t kMaxJournals = 64UL << 20U;
 
-/// People wait for it: a host that is off must not hold up what the others tell.
-std::vector<RemoteOutcome> ask_hosts_directly(const Strings& hosts, const NodeCommand& order) {
+/// A user waits for the output, so a host that is off must not delay that of the others.
+std::vector<RemoteOutcome> query_hosts_directly(const Strings& hosts, const NodeCommand& order) {
   return do_everywhere(hosts, order,
                        {.connect_timeout = std::chrono::seconds(2),
                         .timeout = std::chrono::seconds(15),
@@ -38,8 +38,8 @@ std::vector<RemoteOutcome> ask_hosts_directly(const Strings& hosts, const NodeCo
 }
 
 /// Nothing: there is no such service, or not for this user.
-std::optional<std::string> ask_journal_service(const std::string& order) {
-  auto answer = ask_root_service(kJournalSocket, order, kJournalTimeout, kMaxJournals);
+std::optional<std::string> query_journal_service(const std::string& order) {
+  auto answer = query_root_service(kJournalSocket, order, kJournalTimeout, kMaxJournals);
   if (answer && answer->size() >= kMaxJournals) {
     print_warning(
         "the combined journals exceed the size limit, so some nodes are omitted. Choose a shorter "
@@ -70,12 +70,12 @@ std::vector<RemoteOutcome> outcomes_in(const std::string& answer) {
 
 std::vector<RemoteOutcome> outcomes_of(const NodeCommand& order) {
   const bool is_root = ::geteuid() == 0;
-  const auto answer = is_root ? std::nullopt : ask_journal_service(encode(order).value_or(""));
+  const auto answer = is_root ? std::nullopt : query_journal_service(encode(order).value_or(""));
   if (answer) {
     return outcomes_in(*answer);
   }
   // At a terminal, a user's own ssh may lead to the others.
-  return ask_hosts_directly(
+  return query_hosts_directly(
       is_root || !is_remote_session() ? hosts_of_cluster() : Strings{host_name()}, order);
 }
 
@@ -186,7 +186,7 @@ int serve_journals(const Invocation& /*invocation*/) {
                       "request denied: this service accepts only 'journal' and 'audit' requests")
                : action.error());
   }
-  for (const RemoteOutcome& outcome : ask_hosts_directly(hosts_of_cluster(), *order)) {
+  for (const RemoteOutcome& outcome : query_hosts_directly(hosts_of_cluster(), *order)) {
     print(outcome.host + " " +
           encode(HostOutcome{0, outcome.output, outcome.error ? outcome.error->context : ""}) +
           "\n");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the cluster's hosts have logged. Only root reaches the others, so a service of his asks them
-// for everybody who may read this host's journal.
+// The logs of the cluster's nodes. Only root can reach the other nodes, so a root service queries
+// them for each user who may read this node's journal.
 #pragma once
 
 #include <functional>

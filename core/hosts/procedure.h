@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is done to hosts, as values: whoever reaches them carries it out, step by step.
+// Procedures on hosts, as data. The caller runs their steps in order.
 #pragma once
 
 #include <string>
@@ -16,7 +16,7 @@ struct NodeCommand {
   Strings arguments = {};
 };
 
-/// Written there, its folder made if need be.
+/// A file to write there. Its directory is created if necessary.
 struct HostFile {
   std::string label;  ///< "corosync.conf", for people
   std::string path;
@@ -28,12 +28,12 @@ using HostAction = std::variant<NodeCommand, HostFile>;
 
 /// Done on all its hosts at the same time. The next step begins when it has ended well on each.
 struct HostStep {
-  Strings announced;  ///< lines told before it
-  Strings hosts;      ///< may be none: there is only something to tell
+  Strings announced;  ///< lines that are printed before it
+  Strings hosts;      ///< empty if the step only prints
   HostAction action{};
-  std::string done{};     ///< "HOST: …" is told for each; empty: nothing
-  std::string failure{};  ///< "unable to …", told with the reason of each host that failed
-  bool may_fail = false;  ///< a failure is told, and the next step begins all the same
+  std::string done{};     ///< unless empty, printed as "HOST: …" for each host
+  std::string failure{};  ///< "unable to …", printed with the error of each host that failed
+  bool may_fail = false;  ///< A failure is printed, and the next step still runs.
 };
 
 using Procedure = std::vector<HostStep>;

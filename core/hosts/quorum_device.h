@@ -12,7 +12,7 @@ inline constexpr const char* kQdeviceServerFile = "/etc/corosync/qdevice/net/ser
 inline constexpr const char* kQdeviceKeyFile = "/etc/corosync/qdevice/net/key.base64";
 inline constexpr const char* kQdeviceDatabase = "/etc/corosync/qdevice/net/nssdb";
 
-/// What each host has: the server's certificate, and the cluster's with its key.
+/// The files for each node: the server's certificate, and the cluster's with its key.
 std::vector<HostFile> device_files(const std::string& server, const std::string& key);
 
 /// The device's daemon, where corosync runs or starts at boot.

@@ -11,9 +11,9 @@
 
 namespace mainstay::cli {
 
-std::optional<std::string> ask_root_service(std::string_view socket_path,
-                                            const std::string& request,
-                                            std::chrono::seconds timeout, std::size_t max_size) {
+std::optional<std::string> query_root_service(std::string_view socket_path,
+                                              const std::string& request,
+                                              std::chrono::seconds timeout, std::size_t max_size) {
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   socket_path.copy(address.sun_path, sizeof address.sun_path - 1);

@@ -24,7 +24,7 @@ bool is_plain(std::string_view value) {
   });
 }
 
-/// What one host or all are given, by host; "": all that have none of their own.
+/// The paths by host. The key "" applies to all hosts without their own.
 using Paths = std::map<std::string, Strings>;
 
 Strings paths_for(const Paths& paths, const std::string& host) {

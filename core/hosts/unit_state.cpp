@@ -26,7 +26,7 @@ bool has_processes(const fs::path& root, const std::string& service) {
   });
 }
 
-/// Whether a target there wants it.
+/// Whether a target there has it in Wants=.
 bool is_wanted(const fs::path& directory, const std::string& service) {
   std::error_code none;
   const fs::directory_iterator entries(directory, none);

@@ -11,8 +11,8 @@
 
 namespace mainstay::cli {
 
-/// Nothing where files do not tell, as of a unit that does not run: systemctl knows more. `unit`:
-/// "corosync"; it can be enabled. `root`: of the file system.
+/// None if the files do not show the state, as for an inactive unit; systemctl is then required.
+/// `unit`: "corosync"; it can be enabled. `root`: of the file system.
 std::optional<report::DaemonState> state_of_running_unit(const std::string& unit,
                                                          const std::filesystem::path& root = "/");
 

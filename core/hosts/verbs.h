@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The fixed things that can be done to a host: whoever may manage it can ask for these and no
-// others.
+// The fixed set of node commands. A client that may manage a host can request only these.
 #pragma once
 
 #include <string>
@@ -20,11 +19,11 @@ Strings orders_command(const std::string& verb, const Strings& arguments = {});
 /// The text of orders.sh.
 const char* orders_script();
 
-/// For the log of the host that is told to; empty: it is only asked.
+/// For the audit log of the host that runs it. Empty for a query.
 std::string audited_action_of(const HostAction& action);
 
-/// One of the files that make a cluster, by its label: where it lies is not for others to say.
-/// Errors: Errc::invalid_input, it is none of them.
+/// One of a cluster's files, by its label, because a client must not choose the path. Errors:
+/// Errc::invalid_input for an unknown label.
 Result<HostFile> cluster_file(const std::string& label, std::string content);
 
 /// An order or a file for another host's mainstay-gate, as JSON; files may hold any bytes. Errors:
@@ -32,7 +31,7 @@ Result<HostFile> cluster_file(const std::string& label, std::string content);
 Result<std::string> encode(const HostAction& action);
 Result<HostAction> decode_host_action(std::string_view json);
 
-/// What became of an order there.
+/// The result of a node command.
 struct HostOutcome {
   int exit_status = 0;
   std::string output = {};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What one run of `mainstay` reports beside its stdout, for the REST API.
+// The report of one run of `mainstay` beside its stdout, for the REST API.
 #pragma once
 
 #include <optional>

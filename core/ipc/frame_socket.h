@@ -19,8 +19,8 @@ namespace mainstay::ipc {
 void read_frame(boost::asio::local::stream_protocol::socket& socket, std::size_t maximum,
                 std::function<void(Result<std::string> body)> done);
 
-/// Threading: reactor only. Lives as long as it is open or somebody holds it; the callbacks are
-/// never called from inside send() or close(), and not after close().
+/// Threading: reactor only. Lives while it is open or referenced. The callbacks are never called
+/// from inside send() or close(), and not after close().
 class FrameSocket : public std::enable_shared_from_this<FrameSocket> {
  public:
   using Socket = boost::asio::local::stream_protocol::socket;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What `mainstay` and `mainstayd` say to each other on the control socket: one JSON document per
+// The protocol of the control socket between `mainstay` and `mainstayd`: one JSON document per
 // frame, a frame being a 4-byte big-endian length and that many bytes.
 #pragma once
 
@@ -40,17 +40,17 @@ struct QueryStatus {
 };
 /// How long this node's monitors take.
 struct QueryTimes {};
-/// What mainstayd has counted since it was started. Its detail: families of Prometheus' text.
+/// The counters of mainstayd since its start. The reply's detail is in Prometheus' text format.
 struct QueryCounters {};
 /// Edits to the CIB, acknowledged when they are applied and on disk.
 struct ChangeCib {
   cib::Change change;
   cib::Origin origin;
   /// Of one user's changes with one such key only the first is applied, whichever nodes they come
-  /// through; all are acknowledged. At most kLongestKey bytes.
+  /// through; all are acknowledged. At most kMaxKeySize bytes.
   std::string once = {};
 };
-inline constexpr std::size_t kLongestKey = 256;
+inline constexpr std::size_t kMaxKeySize = 256;
 /// Whether the user's change with that key was applied. Its detail: "yes", or empty.
 struct QueryDone {
   std::string once;
@@ -59,16 +59,16 @@ struct ReplaceCib {
   std::string xml;
   cib::Origin origin;
 };
-/// A transient attribute of `node`; empty: of the daemon's. Answered when it is in the CIB, or at
-/// once if it is to be dampened.
+/// A transient attribute of `node`, or of the daemon's node if that is empty. The reply follows
+/// when it is in the CIB, or immediately if it is dampened.
 struct ChangeAttribute {
   std::string node;
   model::AttributeUpdate update;
 };
 /// Answered when nothing is planned or in flight any more.
 struct AwaitIdle {};
-/// Answered as soon as QueryStatus has another answer than when it was `seen`: the detail of the
-/// last AwaitChange; empty: at once. For those who show the cluster as it is.
+/// The reply follows as soon as the result of QueryStatus differs from `seen`, the detail of the
+/// last AwaitChange. If `seen` is empty, it follows immediately. For live displays.
 struct AwaitChange {
   std::string seen;
 };
@@ -81,12 +81,12 @@ struct FenceNode {
   fencing::Timing timing = {};
   bool allows_any_host = false;  ///< `node` may be a host outside the cluster
 };
-/// Somebody has switched the node off by hand.
+/// An administrator has powered off the node.
 struct ConfirmFenced {
   std::string node;
   std::string client;
 };
-/// Past fencings of a node, or of all (empty), are forgotten.
+/// Clears the fencing history of a node, or of all if it is empty.
 struct ForgetFencings {
   std::string node;
 };
@@ -97,7 +97,7 @@ using Request =
 
 struct ClusterStatus : model::ClusterStatus {
   std::string membership;  ///< "corosync" or "standalone"
-  /// What an operator should know: agents run in shell form, damaged CIB replaced, …
+  /// For the administrator: agents that run as scripts, a damaged CIB that was replaced, …
   std::vector<std::string> notices;
   std::string daemon_version;
   std::vector<fencing::Fencing> fencings;           ///< under way

@@ -46,8 +46,8 @@ static void fields(Codec& /*codec*/, AwaitIdle& /*request*/) {}
 
 static void key_field(Codec& codec, std::string& once) {
   codec.added("once", once);
-  codec.require(once.size() <= kLongestKey,
-                "'once' is longer than " + std::to_string(kLongestKey) + " bytes");
+  codec.require(once.size() <= kMaxKeySize,
+                "'once' is longer than " + std::to_string(kMaxKeySize) + " bytes");
 }
 
 static void fields(Codec& codec, QueryDone& query) {

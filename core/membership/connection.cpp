@@ -11,7 +11,7 @@ namespace {
 
 constexpr Duration kFirstResend{1};
 constexpr Duration kLastResend{20};
-constexpr int kEventsPerTurn = 64;  // then whoever else waits for the owner gets his turn
+constexpr int kEventsPerTurn = 64;  // Other work of the event loop then gets its turn.
 
 }  // namespace
 
@@ -55,7 +55,7 @@ Status Connection::join(TimePoint now) {
   return Done{};
 }
 
-// --- what corosync tells ---
+// --- events from corosync ---
 
 Status Connection::read_cpg(TimePoint now) {
   for (int count = 0; count < kEventsPerTurn && reads_cpg(); ++count) {

@@ -31,7 +31,7 @@ class Connection {
 
   Status begin(TimePoint now);
 
-  /// To be called when corosync has something to tell.
+  /// Call it when corosync has events.
   Status read_cpg(TimePoint now);
   Status read_quorum(TimePoint now);
   Status read_configuration();
@@ -47,7 +47,7 @@ class Connection {
   bool takes_more() const { return !unsent_; }
   Status send(std::string payload, TimePoint now);
   Status leave(TimePoint now);
-  /// We have left the group: nothing more is to be done.
+  /// This process has left the group, and the connection has no further use.
   bool left() const { return left_; }
 
   /// This host; its name is known from begin() on.

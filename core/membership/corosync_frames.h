@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What mainstayd and its mainstay-corosync say to each other over a stream socket. Pure. Both are
-// of one release, which kProtocol makes sure of.
+// The frames between mainstayd and its mainstay-corosync on a stream socket. Pure. kProtocol
+// ensures that both are of one release.
 //
 //   to mainstay-corosync:    payload, leave, ping
 //   from mainstay-corosync:  view, message, ping, end (its last word: why)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // mainstay-corosync PROTOCOL: the member of corosync's process group on behalf of mainstayd, which
-// starts it with a socket as descriptor 3. corosync's libraries wait for answers that may take tens
-// of seconds; whoever waits here holds up nobody. One run is one connection: it ends with the link,
-// and with the daemon, so that no dead daemon stays a member.
+// starts it with a socket as descriptor 3. corosync's libraries wait for replies that may take tens
+// of seconds, and in this process that delays nothing else. One run is one connection: it ends with
+// the link, and with the daemon, so that no dead daemon stays a member.
 #include <poll.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -94,7 +94,7 @@ Status serve(std::string_view protocol) {
   for (const int signal : {SIGTERM, SIGINT, SIGHUP}) {
     std::signal(signal, SIG_IGN);
   }
-  // Inside a library that waits for corosync nobody looks at the socket.
+  // The socket is not polled while a library waits for corosync.
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   char byte = 0;
   if (::recv(kDaemon, &byte, 1, MSG_PEEK | MSG_DONTWAIT) != 0) {  // it lives
@@ -102,13 +102,13 @@ Status serve(std::string_view protocol) {
       send_event(EndFrame{served.error()});
     }
   }
-  std::_Exit(0);  // closes everything at once; the libraries would ask corosync for leave
+  std::_Exit(0);  // The libraries would wait for corosync to close their connections.
 }
 
 }  // namespace
 }  // namespace mainstay::membership
 
-// An exception that nobody expected ends in a core, which tells more than a message would.
+// An unexpected exception causes a core dump, which is more useful than a message.
 int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape)
   mainstay::membership::run(argc == 2 ? argv[1] : "");
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who a node is: its nodeid, with the name that Pacemaker finds for it. Pure.
+// The identity of a node: its nodeid, with the name that Pacemaker finds for it. Pure.
 #pragma once
 
 #include <cstdint>
@@ -18,14 +18,14 @@ struct ListedNode {
   std::uint32_t votes = 1;
 };
 
-/// Each by its name, else by its address if that is a host name. An empty name: only the host
-/// itself knows. So it is also with a name that several have: what is meant for one would be done
-/// by all.
+/// Each by its name, else by its address if that is a host name. The name is empty if only the host
+/// itself can supply it. That includes a name that several nodes have, because all would run the
+/// actions of one.
 std::vector<model::Node> identities(const std::vector<ListedNode>& nodes);
 
 /// The name of a host for which identities() has none: `uname -n`, which several hosts may have.
-/// `former` is what the configuration on its disk calls this id: an address of which its
-/// constraints speak, or a name that told it from others, is kept.
+/// `former` is the name of this ID in the stored configuration. It is kept if it is an address that
+/// constraints use, or if it distinguished the host from others.
 std::string own_name(std::uint32_t id, const std::string& host_name, const std::string& former,
                      const std::vector<model::Node>& configured);
 

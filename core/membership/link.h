@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A connection to corosync as its libraries offer it: what corosync tells, taken one by one, and
-// what can be asked of it.
+// A connection to corosync as its libraries offer it: events, taken one by one, and queries.
 #pragma once
 
 #include <cstdint>
@@ -60,10 +59,10 @@ class Link {
   virtual Result<Sent> leave() = 0;
   virtual Result<Sent> send(std::string_view payload) = 0;
 
-  /// The next thing that CPG tells, in its order; nothing if there is none now.
+  /// The next event of CPG, in its order. None if there is none now.
   virtual Result<std::optional<CpgEvent>> take_cpg() = 0;
   virtual Result<std::vector<QuorumChanged>> take_quorum() = 0;
-  /// True: what configuration() says may have changed.
+  /// True if the result of configuration() may have changed.
   virtual Result<bool> take_configuration_changed() = 0;
 
   struct Configuration {

@@ -16,7 +16,7 @@ inline constexpr const char* kLocalNode = ".";
 inline constexpr int kExitLosesQuorum = 3;
 
 /// True if the partition has quorum, and the nodes that remain after `leaving` have stopped have
-/// too few votes. False if no node remains: stopping a whole cluster leaves nobody without quorum.
+/// too few votes. False if no node remains, because no node is then left without quorum.
 bool loses_quorum(const QuorumFacts& facts, const std::vector<std::string>& leaving);
 
 }  // namespace mainstay::membership

@@ -60,8 +60,8 @@ struct Link {
   bool faulty = false;
 };
 
-/// A link is faulty that does not reach a host of which the others tell that it is there; what is
-/// off is no fault of it. Releases before 3 say FAULTY themselves.
+/// A link is faulty if it does not reach a host that other links reach. A host that is off is no
+/// fault of the link. Releases before 3 print FAULTY themselves.
 std::vector<Link> links_of(const std::string& text, const std::set<std::string>& there) {
   std::vector<Link> links;
   std::istringstream lines(text);

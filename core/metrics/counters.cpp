@@ -27,7 +27,7 @@ void Counters::count(const model::ClusterEvent& event, TimePoint now) {
   }
 }
 
-/// A resource that failed is back with the first good result that says that it runs.
+/// A failed resource has recovered with the first good result that shows it running.
 void Counters::count_result(const model::ResourceEvent& event, TimePoint now) {
   const bool recurring = event.interval > Duration{0};
   if (!recurring && event.task == "monitor") {

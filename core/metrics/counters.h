@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What nobody can read off the cluster's state: how often it failed, and how long recoveries took.
-// Counted since this host's daemon was started.
+// Metrics that the cluster's state does not have: the number of failures, and the duration of
+// recoveries. Counted since this node's daemon was started.
 #pragma once
 
 #include <array>

@@ -17,13 +17,13 @@ class Exposition {
  public:
   /// The samples that follow are its. Each family once. `type`: gauge, counter or histogram.
   void begin(const std::string& name, const char* type, const char* help);
-  /// What is there already is left out: Prometheus would refuse everything.
+  /// A duplicate is omitted, because Prometheus would reject the whole response.
   void add(const Labels& labels, double value) { add("", labels, value); }
   void add(double value) { add({}, value); }
   void add(const std::string& suffix, const Labels& labels, double value);
   /// A whole family of one value.
   void add_gauge(const std::string& name, const char* help, double value);
-  /// Families that were written by somebody else.
+  /// Families that another program has written.
   void append(const std::string& text) { text_ += text; }
 
   const std::string& text() const { return text_; }

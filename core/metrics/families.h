@@ -15,7 +15,7 @@ namespace mainstay::metrics {
 /// `crm_mon`: its XML.
 Status add_pacemaker(Exposition& to, const std::string& crm_mon, const cib::Document& cib);
 
-/// What corosync-quorumtool -s and corosync-cfgtool -s print.
+/// From the output of corosync-quorumtool -s and corosync-cfgtool -s.
 Status add_corosync(Exposition& to, const std::string& quorumtool, const std::string& cfgtool);
 
 /// Our own: what waits for a person, and how long this host's monitors take.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// mainstay-metrics: standard input and output are one HTTP connection. What the cluster says is
-// gathered first, with root's rights; what comes from the network is read without any.
+// mainstay-metrics: standard input and output are one HTTP connection. It gathers the cluster's
+// data first, as root, and reads from the network only after it has dropped its privileges.
 #include <fcntl.h>
 #include <grp.h>
 #include <poll.h>
@@ -34,7 +34,7 @@ constexpr Duration kDaemonTimeout{5'000};
 constexpr std::chrono::seconds kCorosyncTimeout{3};
 constexpr std::chrono::seconds kRequestTimeout{10};
 constexpr std::uint32_t kMaxHeader = 8192;
-constexpr unsigned kNobody = 65534;
+constexpr unsigned kUnread = 65534;
 
 Status add_cluster(metrics::Exposition& to) {
   const char* given = std::getenv("MAINSTAY_SOCKET");  // NOLINT(concurrency-mt-unsafe)
@@ -96,9 +96,9 @@ std::string gather() {
 }
 
 /// For good.
-bool give_up_rights() {
+bool drop_privileges() {
   return ::geteuid() != 0 ||
-         (::setgroups(0, nullptr) == 0 && ::setgid(kNobody) == 0 && ::setuid(kNobody) == 0);
+         (::setgroups(0, nullptr) == 0 && ::setgid(kUnread) == 0 && ::setuid(kUnread) == 0);
 }
 
 struct Response {
@@ -164,13 +164,13 @@ void send(const Response& answer) {
 int main() {
   using namespace mainstay::metrics;
   std::string text = gather();
-  if (!give_up_rights()) {
+  if (!drop_privileges()) {
     mainstay::print_to(stderr, "mainstay-metrics: cannot drop root privileges\n");
     return 1;
   }
   const auto refusal = refusal_of_request();
   const Response metrics{"200 OK", std::move(text), mainstay::metrics::kContentType};
   send(refusal ? *refusal : metrics);
-  // Nobody's process may not look into itself, which sanitizers want to at a normal end.
+  // Without privileges, the process may not inspect itself, which sanitizers do at a normal exit.
   std::_Exit(0);
 }

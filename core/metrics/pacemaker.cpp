@@ -74,7 +74,7 @@ void add_resource(Exposition& to, const pugi::xml_node& resource, const Collecti
   }
 }
 
-/// A bundle's replicas are told as those of a clone.
+/// A bundle's replicas are reported like the instances of a clone.
 void add_resources_of(Exposition& to, const pugi::xml_node& parent, const Collective& in) {
   for (const pugi::xml_node& child : parent.children()) {
     const std::string_view kind = child.name();

@@ -15,7 +15,7 @@ constexpr auto kPrefixes = std::to_array<std::string_view>(
 /// An attribute cannot contain a line break.
 constexpr std::string_view kSeparator = "\\n";
 constexpr std::string_view kOmitted = "...";
-constexpr std::size_t kLongestLine = 300;
+constexpr std::size_t kMaxLine = 300;
 
 std::string_view prefix_of(AgentReport::Kind kind) {
   return kPrefixes.at(static_cast<std::size_t>(kind));
@@ -24,8 +24,7 @@ std::string_view prefix_of(AgentReport::Kind kind) {
 std::string shortened(const std::string& line) {
   std::string text = printable(line);
   // The cut may split a character, which printable() replaces.
-  return text.size() <= kLongestLine ? text
-                                     : printable(text.substr(0, kLongestLine)).append(kOmitted);
+  return text.size() <= kMaxLine ? text : printable(text.substr(0, kMaxLine)).append(kOmitted);
 }
 
 std::string joined(const std::vector<std::string>& lines) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a node reports about its agents besides results. Reports are replicated as private node
+// A node's reports about its agents, other than results. They are replicated as private node
 // attributes, so they never change the CIB or start a transition.
 #pragma once
 

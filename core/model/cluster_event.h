@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What happens in a cluster, for people and programs who want to be told of it.
+// The events of a cluster, for alerts and metrics.
 #pragma once
 
 #include <optional>
@@ -23,7 +23,7 @@ struct NodeEvent {
 struct FencingEvent {
   std::string target;
   std::string action;
-  std::string delegate;  ///< who did it; empty: nobody could
+  std::string delegate;  ///< the node that ran it; empty if none could
   std::string client;
   std::string origin;  ///< the client's node
   bool succeeded = false;
@@ -44,7 +44,7 @@ struct ResourceEvent {
   bool operator==(const ResourceEvent&) const = default;
 };
 
-/// What is degraded runs.
+/// A degraded resource is running.
 inline bool is_failure(const ResourceEvent& event) {
   const bool expected =
       event.rc == event.expected_rc || (event.expected_rc == kOcfOk && event.rc == kOcfDegraded) ||

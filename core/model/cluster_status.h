@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a node knows of its cluster beside the CIB.
+// The state of a cluster that is not in the CIB, as one node sees it.
 #pragma once
 
 #include <string>

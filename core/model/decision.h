@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What happens to one resource or node, as data, for whoever says it in words.
+// The decision for one resource or node, as data for reports and logs.
 #pragma once
 
 #include <compare>
@@ -29,7 +29,7 @@ struct Decision {
 
   std::string subject;  ///< the resource or the node
   Verb verb = Verb::start;
-  std::string from{};  ///< node where it runs; empty: nowhere, or not told
+  std::string from{};  ///< the node where it runs; empty if there is none or it is not stated
   std::string to{};    ///< node where it will run; empty: nowhere, or it stays
   Role role = Role::unknown;
   Role next_role = Role::unknown;

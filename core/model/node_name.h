@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Names that tell nodes apart.
+// Names that distinguish nodes.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What every member observes in the order of the cluster's messages: the input of its history.
+// The observations of every member, in the order of the cluster's messages: the input of its
+// history.
 #pragma once
 
 #include <cstdint>

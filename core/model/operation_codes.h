@@ -25,7 +25,7 @@ inline constexpr int kOpError = static_cast<int>(OperationStatus::error);
 inline constexpr int kOpErrorHard = static_cast<int>(OperationStatus::error_hard);
 inline constexpr int kOpErrorFatal = static_cast<int>(OperationStatus::error_fatal);
 inline constexpr int kOpNotInstalled = static_cast<int>(OperationStatus::not_installed);
-// What only a history tells.
+// This status occurs only in a history.
 inline constexpr int kOpPending = -1;
 inline constexpr int kOpNotConnected = 8;
 inline constexpr int kOpNoFenceDevice = 10;

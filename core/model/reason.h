@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Why something is done, or cannot be: data, for whoever says it in words.
+// The reasons for decisions and blocked actions, as data for reports and logs.
 #pragma once
 
 #include <compare>
@@ -9,7 +9,7 @@ namespace mainstay::model {
 
 struct Reason {
   enum class Kind {
-    none,  ///< nothing to say
+    none,  ///< no reason
 
     // Something else that happens, or cannot.
     required,    ///< `task` of `resource` needs it
@@ -21,7 +21,7 @@ struct Reason {
     quorum_freeze,
     no_node,  ///< none is left for it
 
-    // The resource, or what its history says.
+    // The resource or its history.
     multiply_active,
     definition_changed,
     action_changed,
@@ -73,12 +73,12 @@ struct Reason {
   auto operator<=>(const Reason&) const = default;
 };
 
-/// What changes the score of a node for a resource.
+/// The causes that change the score of a node for a resource.
 enum class ScoreCause {
   location,    ///< a constraint
   stickiness,  ///< it runs there
 
-  // What the resource's history says.
+  // The resource's history.
   hard_error,       ///< trying again there does not mend it
   fatal_error,      ///< trying elsewhere neither
   failure,          ///< an operation failed whose on-fail is to leave the node
@@ -99,10 +99,10 @@ enum class ScoreCause {
   limit,          ///< the node holds enough instances of the clone already
   capacity,       ///< utilization
   promotion,      ///< a promotion score that the agent set
-  stopped,        ///< the resource is to be stopped
+  stopped,        ///< the resource must stop
 };
 
-/// In Pacemaker's words, as crm_simulate says them after "due to"; empty: nothing to say.
+/// The text that crm_simulate prints after "due to". Empty if there is none.
 std::string summary_text(const Reason& reason);
 
 }  // namespace mainstay::model

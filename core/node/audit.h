@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who changed what, and what became of it: one line for each request that changes something.
+// The audit log: one line for each request that changes something, with its user and result.
 #pragma once
 
 #include <cstdint>

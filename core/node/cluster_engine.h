@@ -14,26 +14,27 @@
 
 namespace mainstay::node {
 
-/// What `kind` means on a host with this corosync.conf (a path). A file that cannot be read or
-/// understood is a cluster's: its host must not run on its own what others run, too.
+/// Resolves `kind` on a host with this corosync.conf (a path). An unreadable or invalid file counts
+/// as a cluster's, because a standalone node would start resources that other nodes also run.
 bool uses_corosync(Files& files, MembershipKind kind, const std::string& corosync_conf);
 
-/// Below systemd's folder of generated units: mainstay-generator writes it where corosync is used.
+/// Relative to systemd's directory of generated units. mainstay-generator writes it if corosync is
+/// used.
 inline constexpr const char* kEngineDropIn = "mainstayd.service.d/50-corosync.conf";
 /// Corosync is started with mainstayd; and before it is stopped or restarted, mainstayd is.
 inline constexpr const char* kEngineDependencies =
     "[Unit]\nWants=corosync.service\nPartOf=corosync.service\n";
 
-/// The shortest time in which the other hosts miss one whose corosync has died and begin to start
-/// what ran there: totem's token and consensus timeouts. `cmap` is what corosync-cmapctl prints of
-/// them; what it does not say is as corosync 3 has it.
+/// The shortest time after the death of corosync until other nodes may start this node's resources:
+/// totem's token and consensus timeouts. `cmap` is their output from corosync-cmapctl. Missing
+/// values have the defaults of corosync 3.
 Duration time_until_missed(std::string_view cmap);
 
-/// Keeps corosync running. Who stops it in order has systemd stop mainstayd first: an engine that
-/// goes while we are there has died, and nobody else starts it again.
+/// Keeps corosync running. For a graceful stop of corosync, systemd stops mainstayd first. If it
+/// exits while mainstayd runs, it has therefore crashed, and nothing else restarts it.
 class ClusterEngine {
  public:
-  /// `managed`: by systemd, which is asked; else corosync is left alone.
+  /// Uses systemd if `managed` is true. Otherwise it never starts or stops corosync.
   ClusterEngine(os::System system, bool managed)
       : files_(system.files),
         managed_(managed),
@@ -41,12 +42,11 @@ class ClusterEngine {
         retry_(system.loop),
         cmapctl_(system.processes.make_runner()) {}
 
-  /// Sees to it that systemd knows the dependencies of this start: corosync.conf may be newer than
-  /// what it has read.
+  /// Reloads systemd if corosync.conf has changed the dependencies since systemd read them.
   void bind(bool corosync);
   /// Has corosync started, again and again until it is found() or let_go().
   void revive();
-  /// It speaks with us; asks it for its timeouts.
+  /// Corosync is connected. Queries its timeouts.
   void found();
   /// We are leaving: systemd may have begun to stop it.
   void let_go();
@@ -55,7 +55,7 @@ class ClusterEngine {
   /// systemd cannot start it.
   bool is_refused() const { return !problem_.empty(); }
 
-  /// As corosync said when it was last found.
+  /// From corosync's timeouts at the last connection.
   Duration until_missed() const { return until_missed_; }
 
  private:

@@ -287,7 +287,7 @@ struct ClusterRole::Performer {
   void operator()(controller::StoreCib& effect) const {
     self.writer_.store({effect.version, std::move(effect.text)});
   }
-  void operator()(controller::KeepAside& effect) const {
+  void operator()(controller::SaveDivergedCib& effect) const {
     self.writer_.keep_aside(std::move(effect.text), [&role = self, why = std::move(effect.why)](
                                                         const Result<std::string>& path) {
       role.notices_.add(
@@ -321,7 +321,7 @@ struct ClusterRole::Performer {
       self.engine_.stop();
     }
   }
-  void operator()(controller::Happened& effect) const {
+  void operator()(controller::PublishEvent& effect) const {
     const Now now = self.system_.loop.now();
     self.counters_.count(effect.event, now.steady);
     if (!effect.calls) {

@@ -47,7 +47,7 @@ class ClusterRole final : public Role, private membership::Listener {
 
   ClusterRole(Node& node, Parts parts, StoredCib stored, Tuning tuning = {});
 
-  /// Null before the first view, which tells this node its identity.
+  /// Null before the first view, which provides this node's identity.
   const controller::Controller* controller() const { return controller_ ? &*controller_ : nullptr; }
   /// For when log lines may have been dropped.
   void request_checkpoint() { history_.request_checkpoint(); }
@@ -100,15 +100,15 @@ class ClusterRole final : public Role, private membership::Listener {
   Notices notices_;
   StoredCib stored_;  ///< until there is a controller
   std::optional<controller::Controller> controller_;
-  /// systemd reports the daemon as started before the first view, which usually follows at once.
-  /// The requests wait for it, at most until `early_deadline_`.
+  /// systemd reports the daemon as started before the first view, which usually follows
+  /// immediately. The requests wait for it, at most until `early_deadline_`.
   std::optional<std::vector<controller::Event>> early_requests_;
   os::Timer early_deadline_{system_.loop};
   CibWriter writer_;
   ClusterEngine engine_;
   os::Worker planner_{system_.loop};
   RestPolicy rest_policy_;
-  /// What the cluster knows of it. None at first: the previous daemon may have had a watchdog.
+  /// The timeout that the cluster has. None at first: the previous daemon may have had a watchdog.
   std::optional<std::chrono::seconds> announced_watchdog_;
   std::optional<std::string> watchdog_obstacle_;
 

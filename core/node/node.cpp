@@ -83,10 +83,10 @@ struct Node::Performer {
   void operator()(controller::SaveRestartRecord& save) const {
     self.restart_file_.save(save.record);
   }
-  void operator()(controller::Condition& condition) const {
+  void operator()(controller::SetServiceStatus& condition) const {
     self.host_.manager.notify("STATUS=" + condition.text);
   }
-  void operator()(controller::Note& note) const {
+  void operator()(controller::Log& note) const {
     log(note.level, note.event, note.message, note.fields);
   }
   void operator()(controller::ResetHost& /*request*/) const { self.watchdog_.reset_machine(); }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Tells a restart of a service from a stop, for which systemd sends the same signal.
+// Distinguishes a restart of a service from a stop, for which systemd sends the same signal.
 #pragma once
 
 #include <functional>

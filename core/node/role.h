@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What differs between a cluster node and a remote node.
+// The differences between a cluster node and a remote node.
 #pragma once
 
 #include <cstdint>
@@ -38,7 +38,7 @@ class Role {
   virtual bool awaits_disk() const { return false; }
   /// Whether the watchdog must stay armed after this daemon has exited.
   virtual bool needs_watchdog() const = 0;
-  /// False asks the service manager to restart the daemon.
+  /// If it is false, the service manager restarts the daemon.
   virtual bool is_healthy() const { return true; }
 
   /// Checks the invariants of the state machine, between two events.

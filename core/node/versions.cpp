@@ -7,7 +7,8 @@
 namespace mainstay::node {
 namespace {
 
-constexpr const char* kFirstRelease = "0.1.0";  ///< whose daemons do not tell, and have level 0
+/// Its daemons report no version, and have level 0.
+constexpr const char* kFirstRelease = "0.1.0";
 
 }  // namespace
 
@@ -21,7 +22,7 @@ std::string differing_versions(const controller::ClusterInfo& info) {
         reported->second.contains(model::kVersionAttribute)) {
       version = reported->second.at(model::kVersionAttribute);
     }
-    if (!version.empty()) {  // else it has just come, and will tell
+    if (!version.empty()) {  // Otherwise it has just joined, and will report it.
       versions.insert(version);
       by_node[member.name] = std::move(version);
     }

@@ -20,7 +20,7 @@ class Watchdog {
   static constexpr std::chrono::seconds kFeedInterval{1};
 
   /// `record` is a file that has, until the next reboot, the time of the last feed with quorum.
-  /// `is_in_contact` tells whether the last report of quorum still holds.
+  /// `is_in_contact` returns whether the last report of quorum still holds.
   Watchdog(os::System system, os::WatchdogDevice& device, std::string record,
            std::function<bool()> is_in_contact);
 

@@ -6,14 +6,14 @@
 
 namespace mainstay::operations {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostQuestion, nodes, link_addresses)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostQuery, nodes, link_addresses)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, host_name, version, corosync_version, began_ms,
                                    ended_ms, utc_offset_s, own_addresses, nodes, link_addresses,
                                    conf_digest, key_digest, secret_digest, runs_corosync,
                                    starts_at_boot, bound_udp_ports)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Path, from, to, port)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortQuestion::Link, port, addresses)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortQuestion, links, sends_from_port, timeout_ms)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortQuery::Link, port, addresses)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortQuery, links, sends_from_port, timeout_ms)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortFacts, received)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(AgentFact, resource, agent, is_installed, exit_code, reason)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(UnitFact, unit, resource, is_enabled, triggers)
@@ -31,14 +31,14 @@ Result<Value> from_wire(const std::string& json) {
   return ipc::decode<Value>(json, "check data", [](const Json& read) { return read.get<Value>(); });
 }
 
-template std::string to_wire(const HostQuestion&);
+template std::string to_wire(const HostQuery&);
 template std::string to_wire(const HostFacts&);
-template std::string to_wire(const PortQuestion&);
+template std::string to_wire(const PortQuery&);
 template std::string to_wire(const PortFacts&);
 template std::string to_wire(const ResourceFacts&);
-template Result<HostQuestion> from_wire(const std::string&);
+template Result<HostQuery> from_wire(const std::string&);
 template Result<HostFacts> from_wire(const std::string&);
-template Result<PortQuestion> from_wire(const std::string&);
+template Result<PortQuery> from_wire(const std::string&);
 template Result<PortFacts> from_wire(const std::string&);
 template Result<ResourceFacts> from_wire(const std::string&);
 

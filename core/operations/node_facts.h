@@ -14,7 +14,7 @@
 
 namespace mainstay::operations {
 
-struct HostQuestion {
+struct HostQuery {
   Strings nodes = {};           ///< names to resolve as for managing those nodes
   Strings link_addresses = {};  ///< names or addresses to resolve as corosync does
 };
@@ -47,7 +47,7 @@ struct Path {
 };
 
 /// Each node sends on the paths that begin at it, and listens on those that end at it.
-struct PortQuestion {
+struct PortQuery {
   struct Link {
     int port = 0;
     Strings addresses = {};

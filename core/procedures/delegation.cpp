@@ -79,7 +79,7 @@ HostOutcome check_outcome(const operations::CheckReport& report, bool as_json) {
 
 std::optional<Result<HostOutcome>> delegate(const char* request) {
   const auto answer =
-      ask_root_service(kOperationsSocket, request, std::chrono::minutes(5), kMaxProcessOutput);
+      query_root_service(kOperationsSocket, request, std::chrono::minutes(5), kMaxProcessOutput);
   if (!answer) {
     return std::nullopt;
   }

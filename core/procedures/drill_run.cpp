@@ -28,7 +28,8 @@ using operations::Fault;
 /// An idle cluster may still promote an instance after its next monitor.
 constexpr Duration kPromotionGrace = std::chrono::seconds(30);
 constexpr Duration kStartRetryInterval = std::chrono::seconds(2);
-/// The daemon refuses a fencing request at once, but confirms it only when the fencing has ended.
+/// The daemon refuses a fencing request immediately, but confirms it only when the fencing has
+/// ended.
 constexpr Duration kRefusalTime{200};
 
 /// Stops the resource on its node. Returns when the stop began.

@@ -92,7 +92,7 @@ std::string management_address(const std::string& node) {
   return endpoint && !endpoint->host.empty() ? endpoint->host : node;
 }
 
-operations::HostFacts inspect_host(const operations::HostQuestion& question) {
+operations::HostFacts inspect_host(const operations::HostQuery& query) {
   const LocalTime began = local_now();
   operations::HostFacts facts{
       .host_name = host_name(),
@@ -106,10 +106,10 @@ operations::HostFacts inspect_host(const operations::HostQuestion& question) {
           output_of_query({"systemctl", "is-enabled", "mainstayd"}).starts_with("enabled") ||
           output_of_query({"systemctl", "is-enabled", "pacemaker"}).starts_with("enabled"),
       .bound_udp_ports = bound_udp_ports()};
-  for (const std::string& node : question.nodes) {
+  for (const std::string& node : query.nodes) {
     facts.nodes[node] = corosync_conf::resolve_addresses(management_address(node)).value_or({});
   }
-  for (const std::string& address : question.link_addresses) {
+  for (const std::string& address : query.link_addresses) {
     facts.link_addresses[address] = corosync_conf::resolve_addresses(address).value_or({});
   }
   if (const auto conf = cluster_conf_here()) {

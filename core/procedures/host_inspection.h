@@ -10,7 +10,7 @@
 namespace mainstay::cli {
 
 /// Blocks while the resolver works.
-operations::HostFacts inspect_host(const operations::HostQuestion& question);
+operations::HostFacts inspect_host(const operations::HostQuery& query);
 
 /// This host's corosync.conf. Nothing if it is missing, invalid or the package's example.
 std::optional<corosync_conf::ConfSection> cluster_conf_here();

@@ -127,9 +127,9 @@ class LinkProbe {
   std::set<std::string> probed_by_;
 };
 
-Result<std::vector<LinkProbe>> open_probes(const operations::PortQuestion& question) {
+Result<std::vector<LinkProbe>> open_probes(const operations::PortQuery& query) {
   std::vector<LinkProbe> probes;
-  for (const auto& [port, addresses] : question.links) {
+  for (const auto& [port, addresses] : query.links) {
     const auto own = std::ranges::find_if(addresses, is_own_address);
     if (own == addresses.end()) {
       continue;
@@ -137,7 +137,7 @@ Result<std::vector<LinkProbe>> open_probes(const operations::PortQuestion& quest
     Strings peers = addresses;
     std::erase(peers, *own);
     auto probe = LinkProbe::open(*own, std::move(peers), port,
-                                 question.sends_from_port ? port : kEphemeralPort);
+                                 query.sends_from_port ? port : kEphemeralPort);
     if (!probe) {
       return probe.error();
     }
@@ -148,8 +148,8 @@ Result<std::vector<LinkProbe>> open_probes(const operations::PortQuestion& quest
 
 }  // namespace
 
-Result<operations::PortFacts> probe_ports(const operations::PortQuestion& question) {
-  auto probes = open_probes(question);
+Result<operations::PortFacts> probe_ports(const operations::PortQuery& query) {
+  auto probes = open_probes(query);
   if (!probes) {
     return probes.error();
   }
@@ -159,7 +159,7 @@ Result<operations::PortFacts> probe_ports(const operations::PortQuestion& questi
   }
   std::set<Path> received;
   auto now = ProbeClock::now();
-  auto end = now + std::clamp(Duration(question.timeout_ms), Duration{0}, kMaxProbeTime);
+  auto end = now + std::clamp(Duration(query.timeout_ms), Duration{0}, kMaxProbeTime);
   for (auto next_send = now; now < end; now = ProbeClock::now()) {
     if (now >= next_send) {
       std::ranges::for_each(*probes, &LinkProbe::send);

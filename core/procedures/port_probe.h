@@ -10,6 +10,6 @@ namespace mainstay::cli {
 /// a raw socket, which receives a copy of each datagram that has passed the firewall. knet discards
 /// empty datagrams silently. Blocks until every peer's probe has arrived, or for the timeout.
 /// Errors: the socket cannot be opened, which requires CAP_NET_RAW.
-Result<operations::PortFacts> probe_ports(const operations::PortQuestion& question);
+Result<operations::PortFacts> probe_ports(const operations::PortQuery& query);
 
 }  // namespace mainstay::cli

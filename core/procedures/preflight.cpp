@@ -150,14 +150,14 @@ operations::Finding unanswered(const RemoteOutcome& outcome, const Error& error)
 
 /// The facts of the nodes that respond. Each other node gives a finding.
 template <class Facts>
-std::map<std::string, Facts> ask_nodes(CheckReport& report, const Strings& nodes, const char* topic,
-                                       const std::string& question, Way way) {
+std::map<std::string, Facts> query_nodes(CheckReport& report, const Strings& nodes,
+                                         const char* topic, const std::string& query, Way way) {
   const RemoteOptions options{.connect_timeout = std::chrono::seconds(5),
                               .timeout = std::chrono::seconds(180),
                               .max_output = kMaxProcessOutput};
   std::map<std::string, Facts> all;
   for (const RemoteOutcome& outcome :
-       do_everywhere(nodes, NodeCommand{"inspect", {topic, question}}, options, way)) {
+       do_everywhere(nodes, NodeCommand{"inspect", {topic, query}}, options, way)) {
     auto facts = operations::from_wire<Facts>(outcome.output);
     if (outcome.error || !facts) {
       report.findings.push_back(unanswered(
@@ -186,18 +186,18 @@ void probe_links(CheckReport& report, const Hosts& hosts, const CheckScope& scop
         scope.unprobed.empty() ? "Fewer than two nodes have a usable address" : scope.unprobed;
     return;
   }
-  operations::PortQuestion question{.sends_from_port = scope.is_knet};
+  operations::PortQuery query{.sends_from_port = scope.is_knet};
   for (const operations::CorosyncLink& link : links) {
-    question.links.push_back({link.port});
+    query.links.push_back({link.port});
     for (const auto& [node, address] : link.addresses) {
-      question.links.back().addresses.push_back(address);
+      query.links.back().addresses.push_back(address);
     }
   }
   std::set<operations::Path> received;
   for (const int timeout : kProbeTimeoutsMs) {
-    question.timeout_ms = timeout;
-    const auto answers = ask_nodes<operations::PortFacts>(report, responding(hosts), "ports",
-                                                          to_wire(question), way);
+    query.timeout_ms = timeout;
+    const auto answers =
+        query_nodes<operations::PortFacts>(report, responding(hosts), "ports", to_wire(query), way);
     if (answers.size() < hosts.size()) {
       report.skipped[Check::ports] = "A node could not run the probe";
       return;
@@ -217,15 +217,15 @@ Strings check_hosts(CheckReport& report, CheckScope scope, Way way) {
   if (scope.nodes.size() > 1) {
     add_default_addresses(scope, report);
   }
-  operations::HostQuestion question{.nodes = scope.nodes};
+  operations::HostQuery query{.nodes = scope.nodes};
   for (const operations::CorosyncLink& link : scope.links) {
     for (const auto& [node, address] : link.addresses) {
-      question.link_addresses.push_back(address);
+      query.link_addresses.push_back(address);
     }
   }
   const auto sent = wall_now().time_since_epoch().count();
   Hosts hosts =
-      ask_nodes<operations::HostFacts>(report, scope.nodes, "host", to_wire(question), way);
+      query_nodes<operations::HostFacts>(report, scope.nodes, "host", to_wire(query), way);
   report.add(operations::check_clocks(hosts, sent, wall_now().time_since_epoch().count()));
   report.add(operations::check_versions(hosts));
   report.add(operations::check_names(hosts, scope.links));
@@ -262,7 +262,7 @@ Status check_cluster(CheckReport& report, const Snapshot& at, const Strings& nod
   const forecast::Situation cluster = situation_of(at, *state);
   report.add(operations::check_configuration(cluster));
   for (const auto& [node, facts] :
-       ask_nodes<operations::ResourceFacts>(report, nodes, "resources", "{}", way)) {
+       query_nodes<operations::ResourceFacts>(report, nodes, "resources", "{}", way)) {
     report.add(operations::check_resources(cluster, node, facts));
   }
   if (std::ranges::none_of(state->nodes, &model::NodeState::online)) {

@@ -149,7 +149,7 @@ std::vector<DeviceFact> query_device(const Invocation& invocation,
   return facts;
 }
 
-/// An unreachable device costs its whole timeout, so several are queried at once.
+/// An unreachable device costs its whole timeout, so several are queried concurrently.
 void inspect_devices(ResourceFacts& facts, const Invocation& invocation,
                      std::span<const operations::DeviceUse> uses, Duration limit) {
   std::vector<Process> processes;

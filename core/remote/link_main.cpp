@@ -34,11 +34,11 @@ constexpr Duration kTick{250};
 constexpr Duration kLookupTimeout{15'000};
 /// An overloaded host accepts the connection but is slow. Each new attempt would add to its load.
 constexpr Duration kFirstReplyTimeout{10'000};
-/// What a remote node may send in one tick. A frame counts as at least kFrameCost bytes.
+/// The bytes that a remote node may send in one tick. A frame counts as at least kFrameCost bytes.
 constexpr std::size_t kMaxPerTick = 8UL << 20U;
 constexpr std::size_t kFrameCost = 512;
 
-/// More handshakes at once could take so long that they time out.
+/// More concurrent handshakes could take so long that they time out.
 constexpr std::size_t kMaxHandshakes = 32;
 
 class Dialer {

@@ -12,7 +12,7 @@
 namespace mainstay::remote {
 
 namespace link = controller::link;
-using controller::Note;
+using controller::Log;
 
 namespace {
 
@@ -122,7 +122,7 @@ void RemoteController::open(const controller::LinkFrame& event, const link::Open
 
 void RemoteController::refuse(std::uint64_t link, const std::string& reason) {
   out_.emplace_back(
-      Note{LogLevel::warning, "remote_link_refused", "refused a connection", {{"reason", reason}}});
+      Log{LogLevel::warning, "remote_link_refused", "refused a connection", {{"reason", reason}}});
   send(link, link::Refusal{reason});
   if (link == link_) {
     end_session(reason);
@@ -134,11 +134,11 @@ void RemoteController::refuse(std::uint64_t link, const std::string& reason) {
 void RemoteController::end_session(const std::string& reason) {
   out_.emplace_back(controller::CloseLink{std::exchange(link_, 0)});
   if (std::exchange(is_resumed_, false)) {
-    out_.emplace_back(Note{LogLevel::notice,
-                           "remote_session_ended",
-                           "the connection to the cluster has ended",
-                           {{"reason", reason}}});
-    out_.emplace_back(controller::Condition{"Waiting for the cluster"});
+    out_.emplace_back(Log{LogLevel::notice,
+                          "remote_session_ended",
+                          "the connection to the cluster has ended",
+                          {{"reason", reason}}});
+    out_.emplace_back(controller::SetServiceStatus{"Waiting for the cluster"});
   }
 }
 
@@ -154,9 +154,9 @@ void RemoteController::take(const link::Resume& message) {
   is_resumed_ = true;
   last_contact_ = now_.steady;
   host_.relies_on_watchdog = host_.relies_on_watchdog || offered_watchdog_.value_or(false);
-  out_.emplace_back(Note{
+  out_.emplace_back(Log{
       LogLevel::notice, "remote_session_started", "the cluster has connected", {{"node", name_}}});
-  out_.emplace_back(controller::Condition{"In the cluster as " + name_});
+  out_.emplace_back(controller::SetServiceStatus{"In the cluster as " + name_});
 }
 
 /// The cluster probes the resources. The executor runs each probe after the resource's last action.
@@ -182,7 +182,7 @@ void RemoteController::take(const link::Relay& message) {
 // Actions and attributes
 
 void RemoteController::take(const link::Run& message) {
-  const controller::OrderedAction& action = message.action;
+  const controller::DispatchedAction& action = message.action;
   if (!actions_.emplace(action.key, 0).second) {
     return;
   }
@@ -204,7 +204,7 @@ void RemoteController::on(const controller::OperationFinished& event) {
 
 void RemoteController::take(const link::Align& message) {
   const std::set<std::string> recurring(message.recurring.begin(), message.recurring.end());
-  emit(local_.keep_only([&](const controller::OrderedAction& action) {
+  emit(local_.keep_only([&](const controller::DispatchedAction& action) {
     return actions_.contains(action.key) ||
            recurring.contains(cib::operation_key(action.resource, action.task, action.interval));
   }));
@@ -261,10 +261,10 @@ void RemoteController::on(const controller::ResourceChanged& event) {
 void RemoteController::on(const controller::AttributeSet& event) {
   if (!model::defect(event.update).empty() || !attributes_.set(event.update, now_.steady)) {
     out_.emplace_back(
-        Note{LogLevel::warning,
-             "remote_attribute_refused",
-             "cannot set a transient node attribute: it is invalid, or this node has too many",
-             {{"name", event.update.name}}});
+        Log{LogLevel::warning,
+            "remote_attribute_refused",
+            "cannot set a transient node attribute: it is invalid, or this node has too many",
+            {{"name", event.update.name}}});
   }
   save_attributes(attributes_.public_values());
 }
@@ -307,7 +307,7 @@ void RemoteController::send_reports() {
   if (!is_resumed_) {
     return;
   }
-  // Only the cluster knows the current values. No attribute can have this one.
+  // Only the cluster has the current values. No attribute can have this one.
   const auto unknown = [](const std::string&) { return std::optional<std::string>("\n"); };
   for (model::AttributeUpdate& update : attributes_.due(now_.steady, unknown, true)) {
     report(controller::NodeAttribute{name_, std::move(update.name), std::move(update.value), 0,
@@ -353,11 +353,10 @@ void RemoteController::leave_if_due() {
     return;
   }
   if (!is_free && runs_resources()) {
-    out_.emplace_back(
-        Note{LogLevel::error,
-             "shutdown_incomplete",
-             "leaving the cluster although resources may still be active on this node",
-             {{"reason", "the cluster has not connected"}}});
+    out_.emplace_back(Log{LogLevel::error,
+                          "shutdown_incomplete",
+                          "leaving the cluster although resources may still be active on this node",
+                          {{"reason", "the cluster has not connected"}}});
   }
   if (!runs_resources()) {
     save_attributes({});

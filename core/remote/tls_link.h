@@ -40,7 +40,7 @@ class TlsLink : public std::enable_shared_from_this<TlsLink> {
 
   /// Queues a frame, also before the handshake. The link ends if too much is queued.
   void send(std::string_view frame);
-  /// Writes as much of the queue as the socket takes at once, and closes it.
+  /// Writes as much of the queue as the socket accepts immediately, and closes it.
   void close();
 
   bool is_established() const { return is_established_; }

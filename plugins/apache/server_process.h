@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the kernel knows of a web server that runs: more than its configuration can say, which may
+// The kernel's data about a running web server. It is more exact than the configuration, which may
 // depend on variables, conditions and macros.
 #pragma once
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether a mount can be that of the configured device, which has many names. What cannot be told
-// apart may be: a running resource that is taken for another is worse than the reverse.
+// Whether a mount can be that of the configured device, which has many names. An unclear case
+// counts as a match, because overlooking a running resource is worse than the reverse.
 #pragma once
 
 #include <string>
@@ -15,8 +15,8 @@ bool is_numbered_by_device(const Mount& mount);
 bool may_be_on_device(const Mount& mount, const std::string& device);
 /// A file on a loop device.
 bool may_be_on_file(const Mount& mount, const std::string& file);
-/// What has no device. A file server's name and path may be listed as another client of it wrote
-/// them, so only the type counts.
+/// For a file system without a device. A file server's name and path may be listed as another
+/// client wrote them, so only the type counts.
 bool may_be_of_type(const Mount& mount, const std::string& fstype);
 
 }  // namespace mainstay::filesystem

@@ -20,7 +20,7 @@ std::optional<unsigned> number_up_to(std::string_view text, unsigned most) {
 
 bool is_port_list(std::string_view list) {
   constexpr unsigned kLastPort = 65'535;
-  constexpr int kMostPorts = 15;  // in the multiport match, where a range counts as two
+  constexpr int kMaxPorts = 15;  // in the multiport match, where a range counts as two
   if (list.empty() || list.ends_with(',')) {
     return false;
   }
@@ -34,7 +34,7 @@ bool is_port_list(std::string_view list) {
     }
     count += is_range ? 2 : 1;
   }
-  return count <= kMostPorts;
+  return count <= kMaxPorts;
 }
 
 /// iptables lists a host without /32, and a network without its host bits.

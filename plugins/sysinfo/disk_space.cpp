@@ -24,13 +24,13 @@ std::optional<std::int64_t> unit_bytes(std::string_view unit) {
 }
 
 std::optional<std::int64_t> parse_megabytes(std::string_view size, std::int64_t default_unit) {
-  constexpr double kMostBytes = 1e18;
+  constexpr double kMaxBytes = 1e18;
   std::string_view suffix = size;
   const std::optional<double> parsed = take_number<double>(suffix);
   const double number = parsed.value_or(0);
   const auto unit = suffix.empty() ? default_unit : unit_bytes(suffix);
   const double bytes = number * static_cast<double>(unit.value_or(0));
-  if (!parsed || !unit || !(bytes >= 0 && bytes <= kMostBytes)) {
+  if (!parsed || !unit || !(bytes >= 0 && bytes <= kMaxBytes)) {
     return std::nullopt;
   }
   return static_cast<std::int64_t>(bytes) / kMegabyte;

@@ -24,7 +24,7 @@ def log_calls(source):
     """Yields (level, event, message) for each error and warning in a C++ source text."""
     tokens = tokens_of(source)
     for at, token in enumerate(tokens[:-1]):
-        if (token, tokens[at + 1]) not in (("log", "("), ("note", "("), ("Note", "{")):
+        if (token, tokens[at + 1]) not in (("log", "("), ("note", "("), ("Log", "{")):
             continue
         arguments = split(tokens[at + 2:], (",",))
         if len(arguments) < 3 or "LogLevel" not in arguments[0]:

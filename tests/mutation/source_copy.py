@@ -19,8 +19,8 @@ def run(*command: str, cwd: pathlib.Path | None = None, stdin: str | None = None
 def build(copy: pathlib.Path, changed: dict[str, str], targets: list[str]) -> pathlib.Path:
     """`changed` has the texts that differ from the sources, by path. Returns the build directory.
 
-    The copy has the layout of a clone, so that ccache can reuse the objects of other builds. Only files whose text changes get a new
-    time, so only those are built again."""
+    The copy has the layout of a clone and the compiler options of ./test, so that ccache can reuse the objects of that build. Only files
+    whose text changes get a new time, so only those are built again."""
     listed = run("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", cwd=SOURCE).split("\0")
     copy.mkdir(parents=True, exist_ok=True)
     run("rsync", "--links", "--perms", "--checksum", "--ignore-missing-args", "--from0", "--files-from=-", f"{SOURCE}/", str(copy),
@@ -32,6 +32,6 @@ def build(copy: pathlib.Path, changed: dict[str, str], targets: list[str]) -> pa
             file.write_text(text)
     os.environ.update(CCACHE_BASEDIR=str(copy), CCACHE_NOHASHDIR="1", CCACHE_SLOPPINESS="pch_defines,time_macros")
     launcher = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
-    run("cmake", "--preset", "release", *launcher, cwd=copy)
+    run("cmake", "--preset", "release", "-DMAINSTAY_WERROR=ON", *launcher, cwd=copy)
     run("cmake", "--build", "build/release", "-j", str(os.cpu_count()), "--target", *targets, cwd=copy)
     return copy / "build/release"

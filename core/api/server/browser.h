@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What browsers say and are told: cookies, and what keeps other pages from speaking for the user.
+// The headers for browsers: cookies, and the protection against cross-site requests.
 #pragma once
 
 #include <optional>

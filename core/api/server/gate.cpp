@@ -40,7 +40,7 @@ Login read_login(const Json& json) {
   return {.user = ipc::text(json, "user"), .password = ipc::text(json, "password"), .from = {}};
 }
 
-/// A host that wants to be known tells its name, and may have been invited.
+/// A host that enrolls sends its name, and may have an invitation.
 Login read_host_login(const Json& json) {
   const bool is_invited = json.is_object() && json.contains("code");
   Login login = is_invited ? Login{} : read_login(json);

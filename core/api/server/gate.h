@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What mainstay-gate does with a request: the page, logins, and everything else by the login's
-// session.
+// Routes a request of mainstay-gate: to the web UI, the login, or the session of a login.
 #pragma once
 
 #include <functional>
@@ -20,7 +19,7 @@ namespace mainstay::api {
 class Gate {
  public:
   using Exchange = std::shared_ptr<HttpsServer::Exchange>;
-  static constexpr int kMaxChecks = 4;  ///< of passwords, at once
+  static constexpr int kMaxChecks = 4;  ///< concurrent password checks
 
   struct Settings {
     std::string session_socket;
@@ -33,7 +32,7 @@ class Gate {
   void on_request(const HttpRequest& request, const Exchange& exchange);
   /// To be called every 15 s.
   void beat();
-  /// Nobody is logged in, or about to be.
+  /// No user is logged in or logging in.
   bool is_idle() const {
     return logins_.empty() && checks_ == 0 && !pace_.has_recent_failures(settings_.clock());
   }

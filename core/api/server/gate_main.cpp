@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// mainstay-gate: listens on the socket that systemd gives it, and ends when nobody needs it.
+// mainstay-gate: listens on the socket from systemd, and exits when it is idle.
 #include <fcntl.h>
 #include <unistd.h>
 

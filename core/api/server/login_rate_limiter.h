@@ -9,7 +9,8 @@
 
 namespace mainstay::api {
 
-/// It counts addresses, not users: or anybody could keep an operator out by failing in his name.
+/// Counts addresses, not users. Otherwise, failed logins in an operator's name would lock that
+/// operator out.
 class LoginRateLimiter {
  public:
   static constexpr int kFree = 5;  ///< failures without a delay
@@ -19,7 +20,7 @@ class LoginRateLimiter {
 
   /// How long it is to wait; zero: it may try.
   Duration delay(const std::string& address, TimePoint now) const;
-  /// Counts as failed until succeeded(): many at once are no way around it.
+  /// Counts as failed until succeeded(), so that concurrent attempts cannot evade the limit.
   void tried(const std::string& address, TimePoint now);
   void succeeded(const std::string& address) { entries_.erase(address); }
   /// Whether failures are recent enough that the process must keep running. Each failure counts for

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who is logged in, and for how long.
+// The current logins and their expiry.
 #pragma once
 
 #include <chrono>
@@ -14,8 +14,8 @@ namespace mainstay::api {
 
 class SessionLink;
 
-/// Keys are digests of what the browser's cookie says, so that neither the time that a search takes
-/// nor this process's memory tells a cookie.
+/// Keys are digests of the cookies, so that neither the duration of a search nor this process's
+/// memory reveals a cookie.
 class Logins {
  public:
   static constexpr Duration kIdle = std::chrono::hours(1);
@@ -34,7 +34,7 @@ class Logins {
   bool empty() const { return entries_.empty(); }
   void add(const std::string& key, std::string user, std::shared_ptr<SessionLink> session,
            TimePoint now);
-  /// Null: nobody, or no longer. What is found counts as used.
+  /// Null if the login is unknown or has expired. A login that is found counts as used.
   Entry* find(const std::string& key, TimePoint now);
   void remove(const std::string& key) { entries_.erase(key); }
   void remove_session(const SessionLink* session);

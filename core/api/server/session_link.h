@@ -24,7 +24,7 @@ class SessionLink : public std::enable_shared_from_this<SessionLink> {
   using Answered = std::function<void(const ApiResponse& response)>;
   using Listener = std::shared_ptr<HttpsServer::Exchange>;
   static constexpr std::chrono::seconds kLoginTimeout{20};
-  static constexpr std::size_t kMaxRequests = 32;  ///< at once
+  static constexpr std::size_t kMaxRequests = 32;  ///< concurrently
   static constexpr std::size_t kMaxListeners = 8;
 
   explicit SessionLink(boost::asio::io_context& io) : io_(io), timeout_(io) {}
@@ -37,10 +37,9 @@ class SessionLink : public std::enable_shared_from_this<SessionLink> {
               std::function<void()> ended);
   /// `request.id` is for this class to fill in.
   void ask(ApiRequest request, Answered answered);
-  /// It hears of the state's version now, and whenever that changes.
+  /// The listener receives the state's version now, and after each change.
   void listen(Listener listener);
-  /// Tells listeners that the connection lives, by an event that a page can see, and forgets those
-  /// that have gone.
+  /// Sends listeners a keepalive event that a page can see, and removes those that have closed.
   void beat();
   bool has_listeners() const { return !listeners_.empty(); }
   void close();

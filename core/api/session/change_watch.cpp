@@ -39,10 +39,10 @@ void ChangeWatch::connect() {
   socket_ = std::make_shared<ipc::FrameSocket>(std::move(socket), kMaxAnswer);
   socket_->start({.on_frame = [this](const std::string& frame) { on_answer(frame); },
                   .on_end = [this] { on_silence(); }});
-  ask_after(seen_);
+  request_after(seen_);
 }
 
-void ChangeWatch::ask_after(const std::string& version) {
+void ChangeWatch::request_after(const std::string& version) {
   socket_->send(ipc::encode(ipc::AwaitChange{version}));
 }
 
@@ -56,7 +56,7 @@ void ChangeWatch::on_answer(const std::string& frame) {
   pause_.expires_after(reported_once_ ? kPause : std::chrono::milliseconds::zero());
   pause_.async_wait([this, version = reply->detail](const error_code& stopped) {
     if (!stopped && socket_) {  // a timer that has run out cannot be cancelled
-      ask_after(version);
+      request_after(version);
       notify(version);
     }
   });

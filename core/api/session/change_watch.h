@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Hears from mainstayd when the cluster's state changes.
+// Receives changes of the cluster's state from mainstayd.
 #pragma once
 
 #include <functional>
@@ -18,8 +18,8 @@ class ChangeWatch {
  public:
   /// `version` is empty while mainstayd does not answer.
   using Listener = std::function<void(const std::string& version)>;
-  /// A change is told this much later, with those that followed it: a recovery is many, each page
-  /// asks for all of the state, and the host has better things to do just then.
+  /// A change is reported this much later, together with those that follow it. A recovery has many
+  /// changes, each page requests the whole state, and the node is busy at that time.
   static constexpr std::chrono::milliseconds kPause{400};
   static constexpr std::chrono::seconds kRetry{2};
 
@@ -34,7 +34,7 @@ class ChangeWatch {
  private:
   void hang_up();
   void connect();
-  void ask_after(const std::string& version);
+  void request_after(const std::string& version);
   void on_answer(const std::string& frame);
   void on_silence();
   void notify(const std::string& version);

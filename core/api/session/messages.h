@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What mainstay-gate and mainstay-session say to each other: JSON in frames (core/ipc).
+// The messages between mainstay-gate and mainstay-session: JSON in frames (core/ipc).
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@ struct Login {
   std::string user;
   std::string password;
   std::string from;  ///< address, for the log
-  /// Of a host that wants to be known here; that is all then. Empty: a person.
+  /// Of a host that only enrolls. Empty for a user.
   std::string host_key = {};
   std::string host_name = {};
   std::string code = {};  ///< the secret of an invitation, which a host may have instead of a user
@@ -40,7 +40,7 @@ struct ApiRequest {
   std::string repetition = {};  ///< Idempotency-Key
 };
 
-/// Whether to tell when the cluster's state changes.
+/// Whether to report changes of the cluster's state.
 struct Watch {
   bool on = false;
 };
@@ -66,7 +66,7 @@ std::string encode(const ToGate& message);
 Result<ToSession> decode_to_session(std::string_view json);
 Result<ToGate> decode_to_gate(std::string_view json);
 
-/// The status code that says as much.
+/// The corresponding status code.
 unsigned http_status(std::error_code code);
 
 /// {"error":{"code","message"}}.

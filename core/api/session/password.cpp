@@ -74,7 +74,7 @@ class Pam {
     }
     if (result_ == PAM_SUCCESS) {
       result_ = ::pam_acct_mgmt(handle_, PAM_SILENT | PAM_DISALLOW_NULL_AUTHTOK);
-      // pam_deny, in which Debian's list of checks ends, does not say that it was the account.
+      // Debian's list of checks ends with pam_deny, whose result does not identify the account.
       result_ = result_ == PAM_AUTH_ERR ? PAM_PERM_DENIED : result_;
     }
     const void* user = nullptr;

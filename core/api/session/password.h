@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who somebody is by PAM's word, and to become him.
+// Authenticates a user with PAM, and switches to that user.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@
 
 namespace mainstay::api {
 
-/// The user's name as the system has it. Asks for the account, too: it may be locked or expired.
-/// Waits, some seconds where the password is wrong. `directory`: of PAM's files; empty: the
+/// Returns the system's name of the user. Also checks the account, which may be locked or expired.
+/// Blocks, for some seconds if the password is wrong. `directory`: of PAM's files; empty for the
 /// system's. Errors: Errc::permission_denied with the reason, for the audit log only.
 Result<std::string> check_password(const Login& login, const std::string& directory);
 
@@ -18,8 +18,8 @@ Result<std::string> check_password(const Login& login, const std::string& direct
 /// neither root nor a member of haclient.
 Status check_membership(const std::string& name);
 
-/// For good: this process has the user's rights and no others, and commands find his home.
-/// Errors: Errc::permission_denied, he is neither root nor a member of haclient.
+/// Irreversibly gives this process only the user's privileges, and sets the home directory. Errors:
+/// Errc::permission_denied if the user is neither root nor a member of haclient.
 Status become(const std::string& name);
 
 }  // namespace mainstay::api

@@ -60,7 +60,7 @@ ApiResponse yaml(const CommandResult& result) {
   return {.body = result.output, .type = "application/yaml"};
 }
 
-/// What the command tells while it works: its warnings, and all else.
+/// Includes the command's warnings and its other messages.
 ApiResponse done(const CommandResult& result) {
   Json answer{{"messages", result.report.messages}, {"warnings", result.report.warnings}};
   if (!result.report.version.empty()) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the API's requests are in the words of the command `mainstay`, and what its answers are in
-// the API's.
+// Translates API requests into `mainstay` commands, and their results into API responses.
 #pragma once
 
 #include <string>
@@ -21,8 +20,8 @@ struct CommandResult {
 struct Call {
   std::vector<std::string> args;                                  ///< for `mainstay`
   ApiResponse (*respond)(const CommandResult& result) = nullptr;  ///< where it has exited with 0
-  /// What it changes, without values; empty: it only asks. Changes are logged, and done once for
-  /// one Idempotency-Key.
+  /// Describes the change, without values. Empty for a query. Changes are logged, and applied once
+  /// for each Idempotency-Key.
   std::string change = {};
   std::string reason = {};  ///< why the user does it
   std::string input = {};   ///< the standard input of the command

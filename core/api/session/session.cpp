@@ -88,7 +88,7 @@ void Session::on_message(const ToSession& message) {
   }
 }
 
-/// Who printed an invitation was root. While PAM waits this process has nothing else to do.
+/// Only root can print an invitation. This process has nothing else to do while PAM waits.
 Result<std::string> Session::identify(const Login& login) const {
   if (login.host_key.empty() || login.code.empty()) {
     return check_password(login, settings_.pam_directory);
@@ -141,7 +141,7 @@ void Session::log_in(const HostLogin& host) {
   answer(0, {});
 }
 
-/// The command knows all orders that there are (core/hosts/verbs.h).
+/// The command validates all node commands (core/hosts/verbs.h).
 void Session::on_order(const ApiRequest& request) {
   start({.id = request.id,
          .call = {.args = {"host", "order"},
@@ -252,7 +252,7 @@ void Session::finish(const Waiting& request, const CommandResult& result, pid_t 
   answer(request.id, std::move(response));
 }
 
-/// What only asks is not worth a line.
+/// Queries are not logged.
 void Session::log_order(const ApiResponse& response) const {
   auto entry = ipc::decode(response.body, "outcome", read_order);
   if (entry && !entry->did.empty()) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// One login: says who it is, then runs the command `mainstay` for each of its requests; or, for a
-// known host, what hosts may do to each other.
+// One login. Authenticates the user, and then runs `mainstay` for each request. For a known host,
+// it runs node commands.
 #pragma once
 
 #include <deque>
@@ -24,7 +24,7 @@ namespace mainstay::api {
 /// Threading: reactor only. The loop ends with the connection to the gate.
 class Session {
  public:
-  static constexpr std::size_t kMaxCommands = 4;  ///< at once; others wait
+  static constexpr std::size_t kMaxCommands = 4;  ///< concurrently; others wait
   static constexpr std::size_t kMaxWaiting = 32;
   static constexpr std::size_t kMaxPast = 64;
 
@@ -45,11 +45,11 @@ class Session {
     Call call;
     std::string repetition = {};
   };
-  /// What came of a change, for those who ask again because they did not hear of it.
+  /// The result of a change, for a client that repeats its request after a lost response.
   struct Past {
     std::string repetition;
     std::optional<ApiResponse> response;  ///< none yet
-    std::vector<std::uint64_t> waiting;   ///< who asked again before
+    std::vector<std::uint64_t> waiting;   ///< the repeated requests that wait for it
   };
 
   void on_message(const ToSession& message);

@@ -24,7 +24,7 @@
 
 namespace {
 
-/// Beside this program in a build folder, else where it is installed.
+/// Beside this program in a build directory, or else the installed one.
 std::string command() {
   const std::string beside = mainstay::own_program().parent_path() / "mainstay";
   return std::filesystem::is_regular_file(beside) ? beside : MAINSTAY_COMMAND;

@@ -15,7 +15,7 @@ Status trust_host(const Login& login, const std::string& user, const std::string
     return hosts.error();
   }
   remember(*hosts, {login.host_name, login.host_key});
-  // What could not be read back would lock out all.
+  // A file that cannot be read back would lock out all hosts.
   const auto readable = parse_known_hosts(known_hosts_text(*hosts));
   return readable ? write_known_hosts(known_hosts, *hosts) : Status(readable.error());
 }

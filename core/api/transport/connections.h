@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Connections to the gates of other hosts, all made at once.
+// Concurrent connections to the API servers of other hosts.
 #pragma once
 
 #include <vector>
@@ -9,8 +9,8 @@
 
 namespace mainstay::api {
 
-/// In the order of the requests: a socket that never blocks, or why there is none, with the host's
-/// name. Proxies are never used. Blocks for `patience` at most: for the command line.
+/// Returns a non-blocking socket or an error with the host's name, in the order of the requests.
+/// Never uses a proxy. Blocks for at most `timeout`, so it is only for the command line.
 std::vector<Result<UniqueFd>> connect_to(const std::vector<HostRequest>& requests,
                                          Duration timeout);
 

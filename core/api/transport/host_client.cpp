@@ -61,8 +61,8 @@ Status check_peer(SSL* ssl, const HostRequest& request, HostResponse& response) 
 }
 
 /// One request over one connection. Nothing is sent before the host has shown a known key.
-Status ask_host(http::TlsConnection& tls, const HostRequest& request, Duration timeout,
-                HostResponse& response) {
+Status query_host(http::TlsConnection& tls, const HostRequest& request, Duration timeout,
+                  HostResponse& response) {
   const http::Deadline deadline = std::chrono::steady_clock::now() + timeout;
   const auto failure = [timeout](const Error& error, Errc code, const char* why) {
     return error.code == Errc::timed_out
@@ -98,8 +98,8 @@ Status ask_host(http::TlsConnection& tls, const HostRequest& request, Duration t
 
 }  // namespace
 
-std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, const HostKey& own,
-                                    const HostTimeouts& timeout) {
+std::vector<HostResponse> query_hosts(const std::vector<HostRequest>& requests, const HostKey& own,
+                                      const HostTimeouts& timeout) {
   auto context = client_context(own);
   if (!context) {
     return std::vector<HostResponse>(requests.size(), HostResponse{.error = context.error()});
@@ -114,7 +114,7 @@ std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, co
     }
     exchanges.emplace_back([&, i] {
       http::TlsConnection tls(http::Connection(std::move(*sockets[i])), **context);
-      if (const Status done = ask_host(tls, requests[i], timeout.all, responses[i]); !done) {
+      if (const Status done = query_host(tls, requests[i], timeout.all, responses[i]); !done) {
         responses[i].error = within(requests[i].host, done.error());
       }
     });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Requests to other hosts' gates, all at once.
+// Concurrent requests to the API servers of other hosts.
 #pragma once
 
 #include <vector>
@@ -10,7 +10,7 @@
 namespace mainstay::api {
 
 /// POSTs. Responses stand in the order of the requests. Blocks: for the command line.
-std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, const HostKey& own,
-                                    const HostTimeouts& timeout = {});
+std::vector<HostResponse> query_hosts(const std::vector<HostRequest>& requests, const HostKey& own,
+                                      const HostTimeouts& timeout = {});
 
 }  // namespace mainstay::api

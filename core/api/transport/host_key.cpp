@@ -75,7 +75,7 @@ std::string make_pem() {
   return {text, static_cast<std::size_t>(size)};
 }
 
-/// Where two do this at once both go on with the first one's.
+/// If two processes do this concurrently, both continue with the first one's file.
 Status make_file(const std::string& directory, const std::string& path) {
   const std::string pem = make_pem();
   if (pem.empty()) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What one host asks another's gate, and what comes of it; and both as the command and mainstay-tls
-// hand them to each other.
+// A request to the API server of another host, its response, and their encoding between the command
+// and mainstay-tls.
 #pragma once
 
 #include <optional>

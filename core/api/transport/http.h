@@ -10,7 +10,7 @@
 
 namespace mainstay::api {
 
-/// What hosts say that they speak (ALPN): who does shows a certificate.
+/// The ALPN protocol of hosts. A client that offers it must present a certificate.
 inline constexpr const char* kHostProtocol = "mainstay-host/1";
 
 struct HttpRequest {

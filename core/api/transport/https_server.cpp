@@ -36,7 +36,7 @@ using boost::system::error_code;
 using tcp = asio::ip::tcp;
 
 constexpr std::chrono::milliseconds kAfterFailedAccept{100};
-constexpr std::chrono::seconds kFarewell{5};
+constexpr std::chrono::seconds kShutdownTimeout{5};
 constexpr unsigned kNotModified = 304;
 constexpr std::size_t kSlowestReader = 16UL * 1024;  // bytes a second
 
@@ -76,7 +76,7 @@ Result<Context> server_context(std::string_view pem) {
   return context;
 }
 
-/// What browsers are shown instead of the host's own certificate: a file, as it is just now.
+/// The certificate for browsers, which replaces the host's own. It follows changes of its file.
 class BrowsersCertificate {
  public:
   std::string path;
@@ -110,7 +110,7 @@ int on_client_hello(SSL* connection, int* /*alert*/, void* for_browsers) {
   if (SSL_client_hello_get0_ext(connection, TLSEXT_TYPE_application_layer_protocol_negotiation,
                                 &extension, &size) == 1 &&
       size > 2 && offers_host_protocol(extension + 2, size - 2)) {
-    // Any key will do here: whether it is known is for others to say.
+    // The handshake accepts any key. The session checks whether it is known.
     SSL_set_verify(connection, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
                    [](int /*good*/, X509_STORE_CTX* /*chain*/) { return 1; });
   } else if (SSL_CTX* const other = static_cast<BrowsersCertificate*>(for_browsers)->context()) {
@@ -168,7 +168,7 @@ class HttpsServer::Connection final : public Exchange,
         stream_(boost::beast::tcp_stream(std::move(socket)), server->tls) {}
 
   const std::string& address() const { return address_; }
-  /// Has said nothing yet that is worth an answer.
+  /// No complete request has arrived yet.
   bool is_waiting() const { return waiting_; }
 
   void start() {
@@ -203,7 +203,7 @@ class HttpsServer::Connection final : public Exchange,
     }
     write(std::move(text), [self = shared_from_this(), last] {
       if (last) {
-        self->say_goodbye();
+        self->shut_down_tls();
       } else {
         self->read_request();
       }
@@ -211,8 +211,8 @@ class HttpsServer::Connection final : public Exchange,
   }
 
   void begin(const HttpResponse& head) override {
-    // Whatever the other end says now, or its end, ends the stream. This waits without a limit, and
-    // so begins before write() sets one.
+    // Any input from the peer, or its close, ends the stream. This read has no timeout, so it
+    // begins before write() sets one.
     buffer_.clear();
     stream_.async_read_some(
         buffer_.prepare(1),
@@ -327,8 +327,8 @@ class HttpsServer::Connection final : public Exchange,
     }
   }
 
-  void say_goodbye() {
-    socket().expires_after(kFarewell);
+  void shut_down_tls() {
+    socket().expires_after(kShutdownTimeout);
     stream_.async_shutdown([self = shared_from_this()](const error_code&) {
       error_code ignored;
       self->socket().socket().shutdown(tcp::socket::shutdown_send, ignored);
@@ -389,7 +389,7 @@ void HttpsServer::State::admit(const std::shared_ptr<State>& self, tcp::socket s
   if (!make_room(address_text(socket))) {
     return;
   }
-  // A phone that has left its network says no goodbye.
+  // A phone that has left its network does not close the connection.
   const unsigned timeout = std::chrono::milliseconds(kBodyTimeout).count();
   ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &timeout, sizeof timeout);
   const std::uint64_t id = next++;

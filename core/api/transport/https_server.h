@@ -24,7 +24,7 @@ namespace mainstay::api {
 class HttpsServer {
  public:
   static constexpr std::size_t kMaxConnections = 64;
-  /// Who comes when that many are there takes the place of the oldest that has asked nothing yet.
+  /// At this limit, a new connection replaces the oldest one that has sent no request yet.
   static constexpr std::size_t kMaxOfOneAddress = 16;
   static constexpr std::uint32_t kMaxHead = 8192;
   static constexpr std::uint64_t kMaxBody = 1UL << 20U;
@@ -32,8 +32,8 @@ class HttpsServer {
   static constexpr std::chrono::seconds kHeadTimeout{10};
   static constexpr std::chrono::seconds kBodyTimeout{30};  ///< either way
 
-  /// A request that waits for its response: answer(), or begin() and then as many pieces as wanted.
-  /// Whatever is said after the other end has gone is lost.
+  /// A request that waits for its response: answer(), or begin() and any number of pieces. Output
+  /// is discarded after the peer has closed.
   class Exchange {
    public:
     Exchange() = default;

@@ -20,7 +20,8 @@ constexpr std::size_t kSecretDigits = 16;
 constexpr std::size_t kShownKeyDigits = 24;
 constexpr std::size_t kMaxFile = 64;
 
-/// Named by the secret's digest: neither the directory nor the time of a search tells a secret.
+/// Named by the secret's digest, so that neither the directory nor the duration of a search reveals
+/// a secret.
 std::string file_of(const std::string& directory, std::string_view secret) {
   return directory + "/" + digest_of(secret);
 }
@@ -75,7 +76,7 @@ Result<Invitation> invite(const std::string& directory, const std::string& key, 
 Status use_invitation(const std::string& directory, std::string_view secret, TimePoint now) {
   const std::string path = file_of(directory, secret);
   const bool valid = is_valid(path, now);
-  // Of two who come at once one removes it.
+  // Only one of two concurrent callers can remove it.
   if (::unlink(path.c_str()) != 0 || !valid) {
     return fail(Errc::permission_denied,
                 "the invitation code is incorrect, already used or older than 15 minutes. Create a "

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Invitations: a short code instead of a password. It lets one host manage another, once and soon,
-// and says by which key to know the other before anything is sent to it.
+// An invitation is a short code that replaces a password. It enrolls one host, once and for a short
+// time. It also identifies the key of the inviting host before anything is sent there.
 #pragma once
 
 #include <chrono>
@@ -17,7 +17,7 @@ inline constexpr const char* kInvitationsPath = "/run/mainstay/invitations";
 inline constexpr Duration kInvitationLife = std::chrono::minutes(15);
 
 struct Invitation {
-  std::string secret;  ///< 16 hexadecimal digits, which the host that has invited knows
+  std::string secret;  ///< 16 hexadecimal digits, which the inviting host has stored
   std::string key;     ///< how the digest of its public key begins: 24 digits
 };
 

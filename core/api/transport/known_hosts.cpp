@@ -14,12 +14,12 @@
 namespace mainstay::api {
 namespace {
 
-constexpr std::size_t kLongestName = 255;
+constexpr std::size_t kMaxName = 255;
 constexpr std::size_t kKeyDigits = 64;
 constexpr std::size_t kMaxList = 1UL << 20U;
 
 bool is_name(std::string_view word) {
-  return !word.empty() && word.size() <= kLongestName &&
+  return !word.empty() && word.size() <= kMaxName &&
          word.find_first_not_of(
              "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
              "._:-") == std::string_view::npos;

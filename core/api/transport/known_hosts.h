@@ -34,7 +34,7 @@ Result<Endpoint> parse_endpoint(std::string_view address);
 Result<KnownHosts> parse_known_hosts(std::string_view text);
 std::string known_hosts_text(const KnownHosts& hosts);
 
-/// Without the file nobody is known. Blocks.
+/// The list is empty if the file is missing. Blocks.
 Result<KnownHosts> read_known_hosts(const std::string& path);
 Status write_known_hosts(const std::string& path, const KnownHosts& hosts);
 

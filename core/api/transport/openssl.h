@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the sources of core/api/transport share of OpenSSL. For core/api/transport only.
+// Shared helpers for OpenSSL. Private to core/api/transport.
 #pragma once
 
 #include <openssl/bio.h>

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Requests as Beast reads them, piece by piece. For core/api/transport only, and whoever tries to
-// break it.
+// Parses requests incrementally with Beast. Private to core/api/transport and its fuzz test.
 #pragma once
 
 #include <algorithm>
@@ -49,8 +48,7 @@ inline HttpRequest values_of(
   return request;
 }
 
-/// The status that says what is wrong with a request that cannot be read; 0: the other end is gone,
-/// or too slow.
+/// The status code for a request that cannot be read. 0 if the peer has closed or is too slow.
 inline unsigned status_of(const boost::system::error_code& failure) {
   namespace http = boost::beast::http;
   if (failure == http::error::header_limit) {

@@ -25,7 +25,7 @@ Duration milliseconds_in(const std::string& word) {
 Result<std::string> ask(const std::string& input, const HostTimeouts& timeout) {
   const auto requests = decode_requests(input);
   const auto own = requests ? open_host_key(RebootState::kHostKeyDirectory) : requests.error();
-  return own ? Result<std::string>(encode(ask_hosts(*requests, *own, timeout))) : own.error();
+  return own ? Result<std::string>(encode(query_hosts(*requests, *own, timeout))) : own.error();
 }
 
 Result<std::string> serve(const std::vector<std::string>& args, const std::string& input) {

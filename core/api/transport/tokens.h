@@ -15,7 +15,7 @@ std::string in_groups(std::string_view digits);
 /// The first half of a digest in groups.
 std::string key_text(const std::string& digest);
 
-/// 256 bits that nobody can guess, as hexadecimal digits.
+/// 256 random bits, as hexadecimal digits.
 std::string random_token();
 
 }  // namespace mainstay::api

@@ -14,7 +14,7 @@ constexpr Duration kAnswerTimeout{30'000};
 }  // namespace
 
 bool Clients::has_room(std::uint64_t request) {
-  if (node_.is<Outside>() || node_.is<Solo>()) {
+  if (node_.is<OutOfCluster>() || node_.is<LocalShutdown>()) {
     return permit(request, fail(Errc::unavailable,
                                 "mainstayd on this node is not connected to corosync. Check "
                                 "'systemctl status corosync'"));

@@ -86,7 +86,7 @@ void FencingRequests::on(RequestFencing event) {
     return;
   }
   await(event.request, event.target);
-  node_.send(FenceAsked{
+  node_.send(FenceRequested{
       .id = formatted("{}/fence/{}", node_.session(), ++requests_),
       .target = event.target,
       .action = event.action,

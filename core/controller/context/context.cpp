@@ -11,7 +11,7 @@
 namespace mainstay::controller {
 
 bool Context::is_dc() const {
-  return synced() && !nodes().standing().empty() && nodes().standing().front() == self().id;
+  return synced() && !nodes().seniority().empty() && nodes().seniority().front() == self().id;
 }
 
 bool Context::is_idle() const {
@@ -20,11 +20,11 @@ bool Context::is_idle() const {
 }
 
 /// Timestamps in the CIB come from `sent`, and the DC compares them with its own clock to expire
-/// failures. They are therefore given in the DC's time. An Echo shows the sender's own clock.
+/// failures. They are therefore given in the DC's time. A Barrier shows the sender's own clock.
 Envelope Context::envelope_of(Message message) const {
   WallTime sent = now_.wall;
-  if (!nodes().standing().empty() && !std::holds_alternative<Echo>(message)) {
-    sent += clocks_.offset(nodes().standing().front());
+  if (!nodes().seniority().empty() && !std::holds_alternative<Barrier>(message)) {
+    sent += clocks_.offset(nodes().seniority().front());
   }
   return {.session = session(), .sent = sent, .message = std::move(message)};
 }
@@ -48,7 +48,7 @@ void Context::send_edit(cib::Change change) {
 /// Each payload makes corosync pass its token around the ring 30 times, whatever its size.
 void Context::send_result(OperationResult result, std::size_t outstanding) {
   constexpr std::size_t kWorthABatch = 16;
-  constexpr Duration kLongestDelay{20};
+  constexpr Duration kMaxDelay{20};
   const bool is_good = is_expected(result) || has_found_active(result);
   const bool is_open = transport_.has_open_batch();
   if ((!is_open && outstanding < kWorthABatch) || !may_pack() || !is_good) {
@@ -59,7 +59,7 @@ void Context::send_result(OperationResult result, std::size_t outstanding) {
   if (outstanding == 0) {
     transport_.close_batch();
   } else if (!is_open) {
-    arm(result_batch, kLongestDelay);
+    arm(result_batch, kMaxDelay);
   }
 }
 
@@ -68,7 +68,7 @@ void Context::emit(std::vector<Effect> effects) {
 }
 
 void Context::note(LogLevel level, const char* event, std::string message, LogFields fields) {
-  emit(Note{level, event, std::move(message), std::move(fields)});
+  emit(Log{level, event, std::move(message), std::move(fields)});
 }
 
 /// A member's own word counts; others go by the cluster engine's, else by the configuration's.
@@ -81,7 +81,7 @@ std::string Context::known_name(std::uint32_t id) const {
   if (id == self().id) {
     return self().name;
   }
-  for (const auto* listed : {&view().configured, &nodes().facts().configured}) {
+  for (const auto* listed : {&view().configured, &nodes().quorum_info().configured}) {
     for (const model::Node& node : *listed) {
       if (node.id == id && !node.name.empty()) {
         return node.name;

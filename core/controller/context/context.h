@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the parts of a controller share: this node, the time, the view and the replica to read, and
-// the means to send messages and emit effects. A part that changes the Place or the Replica gets
-// that object as well.
+// The shared context of a controller's parts: this node, the time, the view and the replica to
+// read, and the means to send messages and emit effects. A part that changes the Place or the
+// Replica gets that object as well.
 #pragma once
 
 #include <cstdint>
@@ -66,7 +66,7 @@ class Context {
   }
   bool synced() const { return place_.synced(); }
   bool is_dc() const;
-  /// Whether the DC has reported that nothing is to be done in the current state.
+  /// Whether the DC has reported that the current state requires no action.
   bool is_idle() const;
 
   const Replica& replica() const { return replica_; }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Everything that a controller can ask its surroundings to do.
+// The effects that a controller requests from its node.
 #pragma once
 
 #include <cstdint>
@@ -59,7 +59,7 @@ struct StoreCib {
 };
 
 /// Keep a configuration that lost against another after a partition, beside the live one.
-struct KeepAside {
+struct SaveDivergedCib {
   std::string text;
   std::string why;
 };
@@ -87,17 +87,17 @@ struct Left {
   bool watchdog_withdrawn = false;
 };
 
-/// This host is to end at once, without stopping anything: others run what runs here. Where that is
-/// not possible, what is asked next is done.
+/// Resets this machine immediately, without stopping anything, because other nodes run its
+/// resources. If that is impossible, the following effects apply.
 struct ResetHost {};
 
-/// What this node is at, in one line: for the service manager.
-struct Condition {
+/// The state of this node in one line, for the service manager.
+struct SetServiceStatus {
   std::string text;
 };
 
-/// For those who watch. All members hear of all events, but for attributes.
-struct Happened {
+/// For alerts and metrics. All members publish all events, except those of attributes.
+struct PublishEvent {
   model::ClusterEvent event;
   bool calls = true;  ///< whether this node calls alert agents for it
 };
@@ -121,15 +121,15 @@ struct ComputePlan {
   std::function<void()> compute;
 };
 
-/// A log line. Decisions are told as data; writing them is the daemon's business.
-struct Note {
+/// A log line, which the daemon writes.
+struct Log {
   LogLevel level = LogLevel::info;
   const char* event = "";
   std::string message;
   LogFields fields;
 };
 
-/// Connects to a remote node. Frames may be sent at once. A failure is reported by LinkClosed.
+/// Connects to a remote node. Frames may be sent immediately. A failure is reported by LinkClosed.
 struct OpenLink {
   std::uint64_t link = 0;
   std::string node;
@@ -155,9 +155,10 @@ struct Relayed {
   std::string body;
 };
 
-using Effect = std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer,
-                            CancelTimer, StoreCib, KeepAside, Reply, Settled, Left, ResetHost,
-                            Condition, Happened, Note, SaveRestartRecord, Observed, ValuesChanged,
-                            OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan>;
+using Effect =
+    std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer, CancelTimer,
+                 StoreCib, SaveDivergedCib, Reply, Settled, Left, ResetHost, SetServiceStatus,
+                 PublishEvent, Log, SaveRestartRecord, Observed, ValuesChanged, OpenLink,
+                 SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan>;
 
 }  // namespace mainstay::controller

@@ -31,7 +31,7 @@ struct Disconnected {
   Duration until_missed{0};
 };
 
-/// This process stood still for seconds: what it hears may be long past.
+/// This process was stalled for seconds, so the next messages may be outdated.
 struct Resumed {};
 
 /// Given before the first view if another mainstayd ran on this boot and did not leave the cluster.
@@ -93,8 +93,8 @@ struct CibStored {
   std::optional<Error> error;
 };
 
-/// A client of the control socket. Each gets exactly one Reply effect with its id, sooner or later.
-/// `user`: whose rights count.
+/// A client of the control socket. Each eventually gets exactly one Reply effect with its ID. The
+/// permissions of `user` apply.
 struct ChangeCib {
   std::uint64_t request = 0;
   cib::Change change;
@@ -108,8 +108,8 @@ struct ReplaceCib {
   cib::Origin origin;
   cib::User user = {};
 };
-/// A transient attribute of `node`; empty: of this one. Replies when every copy that follows the
-/// order has it, or, where it is to be dampened, that it is waited for.
+/// A transient attribute of `node`, or of this node if that is empty. Replies when the update has
+/// its place in the order. A dampened value is then still held back.
 struct ChangeAttribute {
   std::uint64_t request = 0;
   std::string node;
@@ -120,7 +120,7 @@ struct ChangeAttribute {
 struct AwaitIdle {
   std::uint64_t request = 0;
 };
-/// A node is to be fenced, whatever runs there. Replies when that is done or has failed.
+/// Fences a node, whatever runs there. Replies when the fencing has succeeded or failed.
 struct RequestFencing {
   std::uint64_t request = 0;
   std::string target;
@@ -130,14 +130,14 @@ struct RequestFencing {
   fencing::Timing timing = {};
   bool allows_any_host = false;  ///< the target need not be a node
 };
-/// Somebody has switched the node off and takes responsibility for it.
+/// An administrator confirms that the node is powered off.
 struct ConfirmFencing {
   std::uint64_t request = 0;
   std::string target;
   std::string client;
   cib::User user = {};
 };
-/// What is over of a node's fencings, or of all (empty), is to be forgotten: failures count anew.
+/// Clears the fencing history of a node, or of all if it is empty. The count of failures restarts.
 struct ForgetFencings {
   std::uint64_t request = 0;
   std::string target;

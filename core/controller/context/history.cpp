@@ -26,10 +26,10 @@ void History::record_progress() {
     observed_members_.reset();
     return;
   }
-  const Facts& facts = node_.nodes().facts();
-  if (!facts.configured.empty() && std::exchange(members_may_differ_, false)) {
-    model::observed::Membership members{.nodes = remote_presence_, .quorate = facts.quorate};
-    for (const model::Node& node : facts.configured) {
+  const QuorumInfo& quorum_info = node_.nodes().quorum_info();
+  if (!quorum_info.configured.empty() && std::exchange(members_may_differ_, false)) {
+    model::observed::Membership members{.nodes = remote_presence_, .quorate = quorum_info.quorate};
+    for (const model::Node& node : quorum_info.configured) {
       members.nodes[node.name] = presence_of(node);
     }
     if (members != observed_members_) {
@@ -44,7 +44,7 @@ void History::record_progress() {
 }
 
 void History::record_withdrawals(const RunActions& run) {
-  for (const OrderedAction& action : run.actions) {
+  for (const DispatchedAction& action : run.actions) {
     if (is_withdrawal(action.task) && node_.in_flight().contains(action.key)) {
       const auto reason = run.reasons.find(action.key);
       add(model::observed::Withdrawal{action.resource, action.node, action.task,
@@ -63,7 +63,7 @@ bool History::note_presence(const std::string& name) {
   const auto [known, is_new] = remote_presence_.try_emplace(name, now);
   const Presence before = std::exchange(known->second, now);
   if ((before == Presence::online) != (now == Presence::online)) {
-    node_.emit(Happened{model::NodeEvent{{0, name}, now == Presence::online}});
+    node_.emit(PublishEvent{model::NodeEvent{{0, name}, now == Presence::online}});
   }
   if (node == nullptr) {
     remote_presence_.erase(known);

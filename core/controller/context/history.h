@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What this member observes for the history of the cluster. Nothing here affects a decision.
+// This member's observations for the history of the cluster. Nothing here affects a decision.
 #pragma once
 
 #include <cstdint>

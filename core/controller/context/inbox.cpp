@@ -36,8 +36,8 @@ std::optional<Inbox::Delivery> Inbox::decode(std::uint32_t from, const std::stri
 
 bool Inbox::defer(Delivery delivery) {
   const bool is_urgent =
-      holds_one_of<Offer, EndRound, Snapshot, FenceAsked, FenceStep, FenceStepEnded, FenceEnded>(
-          delivery.envelopes.front().message);
+      holds_one_of<Offer, EndRound, Snapshot, FenceRequested, FenceStep, FenceStepEnded,
+                   FenceEnded>(delivery.envelopes.front().message);
   deferred_bytes_ += delivery.bytes;
   deferred_.push_back(std::move(delivery));
   return !is_urgent && deferred_bytes_ <= kMaxDeferredBytes;

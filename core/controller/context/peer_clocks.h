@@ -12,7 +12,7 @@ namespace mainstay::controller {
 
 class PeerClocks {
  public:
-  /// Smaller differences cannot be told from the delay of a message.
+  /// Smaller differences are indistinguishable from the delay of a message.
   static constexpr Duration kNoticeable{3'000};
 
   /// `ahead`: the time in a member's message minus the time of its arrival here.

@@ -17,34 +17,35 @@
 namespace mainstay::controller {
 
 /// The cluster engine has died, and other hosts miss this one.
-struct Missed {
+struct OutageDeadlines {
   TimePoint stop_at;            ///< without an engine by then: what runs here is stopped
   TimePoint started_elsewhere;  ///< the others begin
 };
 
 /// There is no view: the cluster engine is away.
-struct Outside {
-  std::optional<Missed> missed = {};
+struct OutOfCluster {
+  std::optional<OutageDeadlines> missed = {};
 };
 
-/// Among others, without the cluster's state: a round is to say whose state that is.
+/// In a membership, but without the cluster's state. A round decides which member provides it.
 struct Joining {
   SyncRound round;
   bool was_apart = false;  ///< comes from a part of the cluster that went on by itself
-  /// A node that starts knows only what it last heard. Until this moment it says nothing, unless
-  /// all hosts are there or a cluster runs: with its silence no round ends.
+  /// The state of a starting node may be outdated. It sends no offer before this time, unless all
+  /// nodes are present or a cluster is running. No round can end without its offer.
   TimePoint listens_until = {};
   bool offered = false;
-  std::optional<Missed> missed = {};  ///< counts as long as no other host is seen
+  std::optional<OutageDeadlines> missed = {};  ///< counts as long as no other host is seen
 };
 
-/// Somebody else's state won: waits for it, and keeps what is ordered after the decision.
+/// The state of another member has won. This node waits for it, and keeps the messages that are
+/// ordered after the decision.
 struct Receiving {
   static constexpr std::size_t kMaxKept = 100'000;
   std::uint64_t round = 0;
   bool was_apart = false;
-  bool knows_all = false;                     ///< as in InCluster, of the state that won
-  std::vector<std::uint32_t> strangers = {};  ///< as in InCluster
+  bool knows_all = false;                          ///< as in InCluster, of the state that won
+  std::vector<std::uint32_t> unsynced_nodes = {};  ///< as in InCluster
   std::deque<std::pair<std::uint32_t, Envelope>> after = {};
 };
 
@@ -59,29 +60,30 @@ struct InCluster {
   /// No accepted change of the configuration was unknown here when the last view began. So it stays
   /// while there is quorum; without it, another part of the cluster may take changes.
   bool knows_all = false;
-  /// The DC's last Facts ruled out a second partition that acknowledges changes (durability.h).
-  /// Only a confirmed partition takes precedence over a newer configuration in a round.
+  /// The DC's last QuorumInfo ruled out a second partition that acknowledges changes
+  /// (durability.h). Only a confirmed partition takes precedence over a newer configuration in a
+  /// round.
   bool confirmed = false;
   /// The cluster acts although silent hosts may have newer changes.
   bool stopped_waiting = false;
-  /// Members that were silent when this cluster began anew. What they run is known to nobody.
-  std::vector<std::uint32_t> strangers = {};
+  /// Members that were silent when this cluster formed. Their resources are unknown.
+  std::vector<std::uint32_t> unsynced_nodes = {};
   std::optional<TimePoint> silent_since = {};  ///< hosts that may know more, as the DC has seen it
   std::optional<Admission> admission = {};
 };
 
-/// Stops everything without the others: a cluster of one, whose messages come back at once. Then it
-/// is gone; or, where only the engine is missing, outside with nothing running.
-struct Solo {
-  std::optional<Missed> missed = {};
+/// Stops all resources without the other nodes, as a cluster of one whose messages return
+/// immediately. Terminated follows, or OutOfCluster if only corosync is missing.
+struct LocalShutdown {
+  std::optional<OutageDeadlines> missed = {};
   bool fenced = false;                   ///< the others no longer depend on what stops here
   bool late = false;                     ///< the others have begun
   std::optional<model::View> view = {};  ///< while corosync is connected
 };
 
 /// Has nothing left to do. There is no way back.
-struct Gone {};
+struct Terminated {};
 
-using Phase = std::variant<Outside, Joining, Receiving, InCluster, Solo, Gone>;
+using Phase = std::variant<OutOfCluster, Joining, Receiving, InCluster, LocalShutdown, Terminated>;
 
 }  // namespace mainstay::controller

@@ -14,13 +14,13 @@ namespace {
 struct Component {
   std::vector<std::uint32_t> members;
   const Offer* offer = nullptr;  ///< of its lowest id; the others' differ only in name and session
-  cib::Accepted accepted = {};   ///< the newest that one of them knows of
+  cib::Accepted accepted = {};   ///< the newest that any of them has
 };
 
 auto rank(const Component& component) {
   const Offer& offer = *component.offer;
   return std::make_tuple(offer.quorate, offer.version.admin_epoch, component.accepted,
-                         offer.version.epoch, !offer.standing.empty(), component.members.size(),
+                         offer.version.epoch, !offer.seniority.empty(), component.members.size(),
                          offer.version.num_updates,
                          -static_cast<std::int64_t>(component.members.front()));
 }
@@ -60,7 +60,7 @@ std::vector<std::string> resources_on(const Offer& joiner,
   return resources;
 }
 
-/// What the joiners show of resources, fencing and remote nodes that the winner may not have seen.
+/// Adds the joiners' evidence of resources, fencing and remote nodes that the winner may lack.
 void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offers) {
   const bool inherits = supports(result.level, Feature::inherited_state);
   for (const auto& [id, joiner] : result.joiners) {
@@ -118,9 +118,9 @@ std::vector<std::uint32_t> SyncRound::exclude_too_old() {
   return old;
 }
 
-bool SyncRound::has_rival(const std::vector<std::uint32_t>& standing) const {
+bool SyncRound::has_rival(const std::vector<std::uint32_t>& seniority) const {
   return std::any_of(offers_.begin(), offers_.end(), [&](const auto& entry) {
-    return !entry.second.standing.empty() && entry.second.standing != standing;
+    return !entry.second.seniority.empty() && entry.second.seniority != seniority;
   });
 }
 
@@ -152,23 +152,23 @@ SyncResult SyncRound::decide() const {
       [](const auto& a, const auto& b) { return rank(a.second) < rank(b.second); });
   result.winners = winner->second.members;
   result.quorate = winner->second.offer->quorate;
-  result.anew = winner->second.offer->standing.empty();
+  result.is_new_cluster = winner->second.offer->seniority.empty();
   result.accepted = winner->second.accepted;
   const auto won = [&](std::uint32_t id) {
     return std::find(result.winners.begin(), result.winners.end(), id) != result.winners.end();
   };
-  for (const std::uint32_t id : winner->second.offer->standing) {
+  for (const std::uint32_t id : winner->second.offer->seniority) {
     if (won(id)) {
-      result.standing.push_back(id);
+      result.seniority.push_back(id);
     }
   }
   std::set<std::string> names;
-  for (const std::uint32_t id : result.standing) {
+  for (const std::uint32_t id : result.seniority) {
     names.insert(offers_.at(id).name);
   }
   for (const std::uint32_t id : members_) {
-    if (std::find(result.standing.begin(), result.standing.end(), id) == result.standing.end()) {
-      result.standing.push_back(id);
+    if (std::find(result.seniority.begin(), result.seniority.end(), id) == result.seniority.end()) {
+      result.seniority.push_back(id);
       const Offer& offer = offers_.at(id);
       result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
       std::string name = offer.name;
@@ -186,7 +186,7 @@ SyncResult SyncRound::decide() const {
   }
   add_evidence(result, offers_);
   if (components.size() > 1) {
-    result.sender = *std::find_if(result.standing.begin(), result.standing.end(), won);
+    result.sender = *std::find_if(result.seniority.begin(), result.seniority.end(), won);
   }
   return result;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// One round of finding out whose state is the cluster's: every member offers what it has, and from
-// the same offers everybody computes the same answer. Pure.
+// One round that selects the cluster's state. Every member offers its state, and all compute the
+// same result from the same offers. Pure.
 #pragma once
 
 #include <cstdint>
@@ -15,17 +15,17 @@
 namespace mainstay::controller {
 
 struct SyncResult {
-  std::uint64_t round = 0;             ///< names the snapshot that belongs to it
-  std::vector<std::uint32_t> winners;  ///< have the cluster's state
-  std::map<std::uint32_t, Member>
-      joiners;  ///< start anew; may be winners too (a cluster's first start). No two of one name
-  std::vector<std::uint32_t> standing;  ///< oldest first
-  std::uint32_t sender = 0;             ///< brings the snapshot; 0: nobody needs one
-  bool quorate = false;                 ///< the winners' cluster had quorum
-  bool anew = false;                    ///< there was no cluster whose state it could be
-  cib::Accepted accepted;               ///< see Replica
-  int level = 0;                        ///< what every member understands
-  std::map<std::uint32_t, int> levels;  ///< what each member understands
+  std::uint64_t round = 0;                  ///< names the snapshot that belongs to it
+  std::vector<std::uint32_t> winners;       ///< have the cluster's state
+  std::map<std::uint32_t, Member> joiners;  ///< They begin a session. At a cluster's first start,
+                                            ///< they may also be winners. Their names are unique.
+  std::vector<std::uint32_t> seniority;     ///< oldest first
+  std::uint32_t sender = 0;                 ///< sends the snapshot; 0 if none is needed
+  bool quorate = false;                     ///< the winners' cluster had quorum
+  bool is_new_cluster = false;              ///< no member came from a running cluster
+  cib::Accepted accepted;                   ///< see Replica
+  int level = 0;                            ///< the level that all members support
+  std::map<std::uint32_t, int> levels;      ///< the level of each member
   std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners (Feature::seamless_restart)
   /// Nodes that a loser has fenced. A winner that is not confirmed may be one of them.
   std::set<std::string> fenced;
@@ -47,15 +47,15 @@ class SyncRound {
   /// Members whose offer is missing.
   std::vector<std::uint32_t> silent() const;
   bool has_offer_of(std::uint32_t member) const { return offers_.contains(member); }
-  /// What all understand who have offered so far.
+  /// The lowest level of the offers so far.
   int level() const;
   /// The round is about those who have offered.
   void pass_over_silent();
   /// If the winners use remote nodes, removes and returns the members that do not support them.
   /// Those lose the round by their own computation, and wait for a snapshot.
   std::vector<std::uint32_t> exclude_too_old();
-  /// Whether an offer came from another running cluster than that of `standing`.
-  bool has_rival(const std::vector<std::uint32_t>& standing) const;
+  /// Whether an offer came from another running cluster than that of `seniority`.
+  bool has_rival(const std::vector<std::uint32_t>& seniority) const;
   /// Whose state wins: of a quorate cluster, else of those who know the last configuration that
   /// most nodes had, else the newest configuration, else of a running cluster, else of the most
   /// members, else the most updates, else the lowest id. A higher admin_epoch comes before all but

@@ -48,7 +48,7 @@ void DesignatedController::resign() {
   }
 }
 
-/// What happened is for the DC's next plan; nobody else has one.
+/// Only the DC has a transition that can become outdated.
 void DesignatedController::replan() {
   if (term_) {
     term_->outdated = true;
@@ -174,7 +174,7 @@ bool DesignatedController::delivered(const std::string& key) {
   return term_ && term_->undelivered.erase(key) > 0;
 }
 
-void DesignatedController::action_dropped(const OrderedAction& action) {
+void DesignatedController::action_dropped(const DispatchedAction& action) {
   for (const std::string& node :
        {action.node, migration_target(action), starts_connection(action) ? action.resource : ""}) {
     const RemoteNode* remote = node_.remotes().find(node);
@@ -185,15 +185,15 @@ void DesignatedController::action_dropped(const OrderedAction& action) {
   replan();
 }
 
-/// A configuration from elsewhere may call our nodes otherwise, and what is planned for those names
-/// reaches nobody. True: its list is being corrected, by a change that members of all versions make
-/// alike.
+/// A configuration from elsewhere may have other names for the nodes, and no member would run the
+/// actions for those names. True while the list is being corrected, by a change that members of all
+/// versions apply identically.
 bool DesignatedController::correct_names() {
   Term& own = *term_;
   if (own.correcting_names) {
     return true;
   }
-  cib::Change change = cib::correct_nodes(node_.cib(), node_.nodes().facts().configured);
+  cib::Change change = cib::correct_nodes(node_.cib(), node_.nodes().quorum_info().configured);
   if (change.empty() || change == own.tried_names) {
     return false;
   }
@@ -217,20 +217,20 @@ void DesignatedController::own_edit_applied(const cib::Change& change, const Sta
   term_->correcting_names = false;
 }
 
-void DesignatedController::lead(const Facts& facts, const std::vector<std::string>& silent_hosts,
-                                bool alone) {
+void DesignatedController::lead(const QuorumInfo& quorum_info,
+                                const std::vector<std::string>& silent_hosts, bool alone) {
   if (!term_) {
     term_ = Term{};
   }
   Term& own = *term_;
-  if (!(node_.nodes().facts() == facts)) {
-    if (!own.sent_facts || !(*own.sent_facts == facts)) {
-      own.sent_facts = facts;
-      node_.send(facts);
+  if (!(node_.nodes().quorum_info() == quorum_info)) {
+    if (!own.sent_quorum_info || !(*own.sent_quorum_info == quorum_info)) {
+      own.sent_quorum_info = quorum_info;
+      node_.send(quorum_info);
     }
     return;
   }
-  own.sent_facts.reset();
+  own.sent_quorum_info.reset();
   watch_lost();
   watch_dampening();
   if (!own.undelivered.empty()) {
@@ -408,7 +408,7 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
   if (alone) {
     copy.emplace(node_.cib()).set_attribute("leaving-alone", "1");
     cib::forget_other_nodes(*copy, node_.self().name);
-  } else if (node_.view().quorate && !node_.nodes().facts().quorate) {
+  } else if (node_.view().quorate && !node_.nodes().quorum_info().quorate) {
     copy.emplace(node_.cib()).set_attribute("quorum-awaited", "1");
   }
   const auto adjusted = [&]() -> cib::Document& {
@@ -534,7 +534,7 @@ void DesignatedController::install(Result<Transition> made) {
 void DesignatedController::hold_for_unseen_hosts() {
   const Replica& replica = node_.replica();
   term_->unseen_host.clear();
-  for (const model::Node& host : replica.nodes().facts().hosts) {
+  for (const model::Node& host : replica.nodes().quorum_info().hosts) {
     const auto lost = replica.nodes().lost().find(host.id);
     const bool is_lost = lost != replica.nodes().lost().end();
     if (replica.nodes().members().contains(host.id) || replica.nodes().down().contains(host.id) ||
@@ -643,14 +643,15 @@ void DesignatedController::dispatch(Transition& transition, std::uint64_t number
   if (!transition.has_ready()) {
     return;
   }
-  const Room room(limit_of(node_.cib(), "batch-limit", kBatchLimit),
-                  limit_of(node_.cib(), "node-action-limit", kNodeLimit), node_.in_flight());
+  const ActionBudget budget(limit_of(node_.cib(), "batch-limit", kBatchLimit),
+                            limit_of(node_.cib(), "node-action-limit", kNodeLimit),
+                            node_.in_flight());
   const auto name = [&](const model::GraphAction& action) {
     return std::to_string(action.id) + ":" + std::to_string(number) + ":" +
            std::to_string(action.expected_rc) + ":" + uuid_;
   };
   RunActions run;
-  for (const Transition::Dispatch& next : transition.take_ready(room, name, only)) {
+  for (const Transition::Dispatch& next : transition.take_ready(budget, name, only)) {
     const model::GraphAction& action = *next.action;
     term_->undelivered.insert(next.key);
     term_->announcements.note(action);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The work of the DC: it publishes the facts of its view, plans, dispatches actions, gives up on
+// The work of the DC: it publishes its view, plans, dispatches actions, gives up on
 // lost daemons and unanswered actions, and reports progress. Every node has one of these objects;
 // it is idle except on the DC.
 #pragma once
@@ -42,10 +42,11 @@ class DesignatedController {
   /// overtaken the previous plans. For the protocol, that is only a slow delivery to this node.
   bool defers_messages() const;
 
-  /// Does all that is due. Nothing is planned until the replica has these `facts`. `silent_hosts`:
-  /// the names of those that the cluster waits for. `alone`: this node has left its cluster, and
-  /// only stops its own resources.
-  void lead(const Facts& facts, const std::vector<std::string>& silent_hosts, bool alone);
+  /// Does all that is due. Nothing is planned until the replica has this `quorum_info`.
+  /// `silent_hosts`: the names of those that the cluster waits for. `alone`: this node has left its
+  /// cluster, and only stops its own resources.
+  void lead(const QuorumInfo& quorum_info, const std::vector<std::string>& silent_hosts,
+            bool alone);
   /// This node is not the DC, or not any more.
   void resign();
   bool is_leading() const { return term_.has_value(); }
@@ -65,7 +66,7 @@ class DesignatedController {
   /// A dispatched action has its place in the order. False: this DC did not wait for it.
   bool delivered(const std::string& key);
   /// The replica has not accepted a dispatched action.
-  void action_dropped(const OrderedAction& action);
+  void action_dropped(const DispatchedAction& action);
   /// An edit that this node sent for no client was applied or refused.
   void own_edit_applied(const cib::Change& change, const Status& done);
   /// A new mainstayd runs on that host, so the lost-daemon timeout begins again.
@@ -119,7 +120,7 @@ class DesignatedController {
     bool logged = false;                                       ///< its decisions
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
     std::map<std::string, TimePoint> deadlines;
-    std::optional<Facts> sent_facts;
+    std::optional<QuorumInfo> sent_quorum_info;
     std::optional<PlanReport> sent_report;
     cib::Change tried_names;                      ///< the last correction of the list of nodes
     bool correcting_names = false;                ///< it is sent and not yet delivered

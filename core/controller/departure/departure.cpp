@@ -10,14 +10,14 @@
 namespace mainstay::controller {
 namespace {
 
-constexpr Duration kAlonePatience{10'000};
+constexpr Duration kLocalShutdownTimeout{10'000};
 constexpr Duration kRemindInterval{10'000};
 /// As in Pacemaker, it also applies if shutdown-escalation is zero.
 constexpr Duration kDefaultEscalation = std::chrono::minutes{20};
 
 std::string some_of(std::vector<std::string> words) {
-  constexpr std::size_t kMost = 5;
-  const std::size_t more = words.size() > kMost ? words.size() - kMost : 0;
+  constexpr std::size_t kMaxNamed = 5;
+  const std::size_t more = words.size() > kMaxNamed ? words.size() - kMaxNamed : 0;
   words.resize(words.size() - more);
   return join(words, ", ") + (more == 0 ? "" : " and " + std::to_string(more) + " more");
 }
@@ -26,8 +26,8 @@ std::string some_of(std::vector<std::string> words) {
 
 void Departure::request() {
   if (progress_) {
-    if (auto* solo = parts_.place.in<Solo>()) {
-      solo->missed.reset();  // it does not come back
+    if (auto* local_shutdown = parts_.place.in<LocalShutdown>()) {
+      local_shutdown->missed.reset();  // it does not come back
     }
     return;
   }
@@ -36,10 +36,10 @@ void Departure::request() {
     return;
   }
   begin();
-  if (node_.is<Outside>()) {
-    go_solo();
+  if (node_.is<OutOfCluster>()) {
+    begin_local_shutdown();
   } else if (!node_.synced()) {
-    node_.arm(Timer::sync_watch, kAlonePatience);
+    node_.arm(Timer::sync_watch, kLocalShutdownTimeout);
   }
 }
 
@@ -97,11 +97,12 @@ void Departure::start_over() {
 /// A daemon that stays alone in corosync's process group holds up every join. If it is stuck, it
 /// exits when it is fenced, and otherwise joins again, so that the cluster deals with the failure.
 bool Departure::gives_up_alone() {
-  const auto* solo = parts_.place.in<Solo>();
-  if (solo == nullptr || !(solo->fenced || solo->view) || !node_.is_idle()) {
+  const auto* local_shutdown = parts_.place.in<LocalShutdown>();
+  if (local_shutdown == nullptr || !(local_shutdown->fenced || local_shutdown->view) ||
+      !node_.is_idle()) {
     return false;
   }
-  if (solo->fenced || solo->missed) {
+  if (local_shutdown->fenced || local_shutdown->missed) {
     leave("the shutdown cannot proceed: it is waiting for " + waits_for(node_.self().name));
     return true;
   }
@@ -112,7 +113,7 @@ bool Departure::gives_up_alone() {
              "this node cannot complete its shutdown alone; rejoining the cluster",
              {{"waits_for", waits_for(node_.self().name)}});
   start_over();
-  end_solo();
+  end_local_shutdown();
   return true;
 }
 
@@ -121,7 +122,7 @@ void Departure::release() {
   progress_->stage = Stage::released;
 }
 
-void Departure::say_farewell() {
+void Departure::send_leave_message() {
   if (!progress_ || progress_->stage != Stage::released || !node_.synced()) {
     return;
   }
@@ -137,7 +138,7 @@ void Departure::say_farewell() {
     return;
   }
   if (held.empty() || node_.view().members.size() == 1) {
-    progress_->stage = Stage::said;
+    progress_->stage = Stage::announced;
     node_.send(Leaving{});
   } else if (held != progress_->held_by) {
     node_.note(
@@ -155,19 +156,20 @@ void Departure::advance() {
     node_.send(ShutdownNode{});
   }
   if (!gives_up_alone()) {
-    say_farewell();
+    send_leave_message();
   }
 }
 
-void Departure::go_solo(std::optional<Missed> missed) {
+void Departure::begin_local_shutdown(std::optional<OutageDeadlines> missed) {
   node_.note(
       LogLevel::error, "local_shutdown",
       missed
           ? "corosync is still down; stopping local resources because other nodes will take them "
             "over"
           : "cannot coordinate the shutdown with the cluster; stopping local resources without it");
-  parts_.place.enter(Solo{
-      .missed = missed, .view = node_.is<Outside>() ? std::nullopt : std::optional(node_.view())});
+  parts_.place.enter(
+      LocalShutdown{.missed = missed,
+                    .view = node_.is<OutOfCluster>() ? std::nullopt : std::optional(node_.view())});
   parts_.transport.clear();
   parts_.place.set_behind(false);  // alone, there is nothing to catch up with
   parts_.predecessor.discard_record();
@@ -183,21 +185,22 @@ void Departure::go_solo(std::optional<Missed> missed) {
   parts_.contact.note_delivery();
   parts_.replica.stand_alone(node_.self().id, alone, parts_.local.unfinished_changes());
   start_over();
-  parts_.dc.resign();  // what it waited for does not come back
+  parts_.dc.resign();  // The results that it waited for will not arrive.
 }
 
 void Departure::judge_outage() {
-  const auto* outside = parts_.place.in<Outside>();
+  const auto* outside = parts_.place.in<OutOfCluster>();
   if (outside != nullptr && outside->missed && outside->missed->stop_at <= node_.now().steady) {
-    const Missed missed = *outside->missed;
+    const OutageDeadlines missed = *outside->missed;
     begin();
-    go_solo(missed);
+    begin_local_shutdown(missed);
     node_.emit(ArmTimer{Timer::outage, missed.started_elsewhere});
     return;
   }
-  auto* solo = parts_.place.in<Solo>();
-  if (solo != nullptr && solo->missed && solo->missed->started_elsewhere <= node_.now().steady) {
-    solo->late = true;
+  auto* local_shutdown = parts_.place.in<LocalShutdown>();
+  if (local_shutdown != nullptr && local_shutdown->missed &&
+      local_shutdown->missed->started_elsewhere <= node_.now().steady) {
+    local_shutdown->late = true;
     node_.note(LogLevel::error, "local_shutdown_late",
                "local resources did not stop in time and may also be active on another node (split "
                "brain), which only fencing prevents. Stop them manually or power off this node",
@@ -216,13 +219,13 @@ void Departure::come_back() {
   for (const Timer timer : {Timer::escalation, Timer::outage, Timer::departure}) {
     node_.emit(CancelTimer{timer});
   }
-  end_solo();
+  end_local_shutdown();
 }
 
 /// Joins the cluster now, or when corosync is back.
-void Departure::end_solo() {
-  const std::optional<model::View> view = parts_.place.in<Solo>()->view;
-  parts_.place.enter(Outside{});
+void Departure::end_local_shutdown() {
+  const std::optional<model::View> view = parts_.place.in<LocalShutdown>()->view;
+  parts_.place.enter(OutOfCluster{});
   parts_.place.change_view({});
   parts_.transport.clear();
   parts_.replica.forget_cluster();
@@ -239,15 +242,15 @@ void Departure::leave(const std::string& why_early) {
                {{"reason", why_early}});
   }
   node_.emit(parts_.local.abandon());
-  const auto* solo = parts_.place.in<Solo>();
-  if (solo != nullptr && solo->missed) {
+  const auto* local_shutdown = parts_.place.in<LocalShutdown>();
+  if (local_shutdown != nullptr && local_shutdown->missed) {
     come_back();
     return;
   }
-  const Left left{.was_fenced = solo != nullptr && solo->fenced,
+  const Left left{.was_fenced = local_shutdown != nullptr && local_shutdown->fenced,
                   .watchdog_withdrawn = why_early.empty() && parts_.watchdog.is_withdrawn()};
   parts_.clients.refuse_all("this node is shutting down");
-  parts_.place.enter(Gone{});
+  parts_.place.enter(Terminated{});
   if (node_.place().was_in_cluster()) {
     node_.emit(SaveRestartRecord{});
   }
@@ -265,25 +268,27 @@ void Departure::react_to_own_fencing() {
     node_.emit(ResetHost{});
   }
   begin();
-  go_solo();
-  parts_.place.in<Solo>()->fenced = true;
+  begin_local_shutdown();
+  parts_.place.in<LocalShutdown>()->fenced = true;
 }
 
 std::string Departure::condition() const {
-  if (const auto* solo = parts_.place.in<Solo>(); solo != nullptr && solo->missed) {
-    return (solo->late ? "Corosync is down and resources did not stop in time: they may also be "
-                         "active on other nodes (split brain), which only fencing prevents. Stop "
-                         "them manually or power off this node. Waiting for "
-                       : "Corosync is down: stopping local resources because other nodes will take "
-                         "them over. Waiting for ") +
+  if (const auto* local_shutdown = parts_.place.in<LocalShutdown>();
+      local_shutdown != nullptr && local_shutdown->missed) {
+    return (local_shutdown->late
+                ? "Corosync is down and resources did not stop in time: they may also be "
+                  "active on other nodes (split brain), which only fencing prevents. Stop "
+                  "them manually or power off this node. Waiting for "
+                : "Corosync is down: stopping local resources because other nodes will take "
+                  "them over. Waiting for ") +
            waits_for(node_.self().name);
   }
   if (progress_) {
     return "Leaving the cluster, waiting for " + waits_for(node_.self().name);
   }
-  return node_.is<InCluster>() ? "In the cluster"
-         : node_.is<Outside>() ? "Waiting for corosync"
-                               : "Joining";
+  return node_.is<InCluster>()      ? "In the cluster"
+         : node_.is<OutOfCluster>() ? "Waiting for corosync"
+                                    : "Joining";
 }
 
 }  // namespace mainstay::controller

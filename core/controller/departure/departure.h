@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Leaving in order: ask the cluster to move everything away, be told do_shutdown, say farewell,
-// end. A node that could not stop a resource stays until it could: once it is gone, the others
-// would start what still runs here. Without a cluster the same is done alone: a cluster of one
-// whose messages come straight back.
+// Graceful shutdown: requests that the cluster move all resources away, receives do_shutdown, sends
+// the leave message and exits. A node that could not stop a resource stays until it can, because
+// the others would otherwise start a resource that still runs here. Without a cluster, the node
+// does the same as a cluster of one.
 #pragma once
 
 #include <functional>
@@ -38,9 +38,9 @@ class Departure {
       : node_(node), parts_(parts), instance_(std::move(instance)), rejoin_(std::move(rejoin)) {}
 
   bool is_leaving() const { return progress_.has_value(); }
-  /// What keeps a leaving node of the cluster here, in few words.
+  /// A short description of the actions that delay the shutdown of a node.
   std::string waits_for(const std::string& node) const;
-  /// See Condition.
+  /// See SetServiceStatus.
   std::string condition() const;
 
   /// For ShutdownRequested.
@@ -53,7 +53,7 @@ class Departure {
   void start_over();
   /// Stops the local resources without the cluster. `missed`: the node stays, and only corosync is
   /// gone.
-  void go_solo(std::optional<Missed> missed = {});
+  void begin_local_shutdown(std::optional<OutageDeadlines> missed = {});
   /// After each event: sends the next message of the departure if that is due.
   void advance();
   /// Ends the departure. `why_early` is empty if all resources have stopped.
@@ -65,7 +65,7 @@ class Departure {
   void judge_outage();
 
  private:
-  enum class Stage { wanted, requested, released, said };
+  enum class Stage { wanted, requested, released, announced };
   struct Progress {
     Stage stage = Stage::wanted;
     std::string held_by = {};     ///< failed stops that hold it up, as last logged
@@ -74,9 +74,9 @@ class Departure {
 
   void begin();
   bool gives_up_alone();
-  void say_farewell();
+  void send_leave_message();
   void come_back();
-  void end_solo();
+  void end_local_shutdown();
 
   Context& node_;
   Parts parts_;

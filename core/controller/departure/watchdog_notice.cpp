@@ -19,7 +19,7 @@ constexpr Duration kWithdrawalTimeout{5'000};
 /// Only a partition with quorum may change the configuration by itself. The record is removed when
 /// maintenance begins, because the last node to stop could not store the removal on a majority.
 void WatchdogNotice::record() {
-  if (!node_.is<InCluster>() || !node_.nodes().facts().quorate ||
+  if (!node_.is<InCluster>() || !node_.nodes().quorum_info().quorate ||
       !node_.supports(Feature::heartbeats)) {
     return;
   }

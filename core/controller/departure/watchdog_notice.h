@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the cluster knows of this node's watchdog. Other nodes treat this node as fenced after the
+// The cluster's record of this node's watchdog. Other nodes treat this node as fenced after the
 // watchdog's timeout if they find its transient attribute or its record in the configuration. A
 // node that leaves unmanaged resources active may stop its watchdog only after it has removed both.
 #pragma once

@@ -18,10 +18,11 @@ namespace {
 
 constexpr std::size_t kMaxAttempts = 10;  ///< Pacemaker's default
 constexpr std::size_t kMaxReason = 1'000;
-constexpr const char* kCluster = "mainstayd";  ///< wants a fencing that no operator asked for
-constexpr Duration kStepGrace{20'000};         ///< an executor ends its agent in time, and says so
+constexpr const char* kCluster = "mainstayd";  ///< the client of fencing that no operator requested
+/// An executor terminates its agent in time, and reports that.
+constexpr Duration kStepGrace{20'000};
 constexpr Duration kFirstPause{4'000};
-constexpr Duration kLongestPause{60'000};
+constexpr Duration kMaxPause{60'000};
 
 std::size_t attempts_allowed(const cib::Document& cib) {
   const std::string text = cib::cluster_option(cib, "fencing-max-attempts");
@@ -86,7 +87,7 @@ std::string FencingCoordinator::circumstances() const {
 std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing() const {
   const Replica& replica = node_.replica();
   const model::View& view = node_.view();
-  const NodeIds members(replica.nodes().standing().begin(), replica.nodes().standing().end());
+  const NodeIds members(replica.nodes().seniority().begin(), replica.nodes().seniority().end());
   // A host without mainstayd gives its vote, but cannot report that it has fenced a member.
   const bool have_all_joined =
       std::all_of(view.hosts.begin(), view.hosts.end(), [&](const model::Node& host) {
@@ -152,7 +153,7 @@ void FencingCoordinator::failed(const std::string& target, bool tried) {
   } else if (failures >= allowed) {
     const int doubled = 1 << std::min<std::size_t>(failures - allowed, 4);
     pauses_[target] = {circumstances(),
-                       node_.now().steady + std::min(kFirstPause * doubled, kLongestPause)};
+                       node_.now().steady + std::min(kFirstPause * doubled, kMaxPause)};
   }
 }
 
@@ -172,20 +173,20 @@ std::vector<std::string> FencingCoordinator::retries_in_progress() const {
 
 void FencingCoordinator::request(const std::string& id, const model::GraphAction& action) {
   const auto how = action.meta.find("stonith_action");
-  node_.send(FenceAsked{.id = id,
-                        .target = action.node,
-                        .action = how == action.meta.end() ? "reboot" : how->second,
-                        .client = kCluster,
-                        .origin = node_.self().name});
+  node_.send(FenceRequested{.id = id,
+                            .target = action.node,
+                            .action = how == action.meta.end() ? "reboot" : how->second,
+                            .client = kCluster,
+                            .origin = node_.self().name});
 }
 
-/// A node that is alone finds that there is nobody to fence it.
+/// A node that is alone coordinates its own fencing, and finds no executor.
 bool FencingCoordinator::coordinates(const std::string& target) const {
-  const std::vector<std::uint32_t>& standing = node_.nodes().standing();
-  const auto first = std::find_if(standing.begin(), standing.end(),
+  const std::vector<std::uint32_t>& seniority = node_.nodes().seniority();
+  const auto first = std::find_if(seniority.begin(), seniority.end(),
                                   [&](std::uint32_t id) { return node_.name_of(id) != target; });
-  return !standing.empty() &&
-         (first == standing.end() ? standing.front() : *first) == node_.self().id;
+  return !seniority.empty() &&
+         (first == seniority.end() ? seniority.front() : *first) == node_.self().id;
 }
 
 void FencingCoordinator::advance() {
@@ -230,7 +231,7 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
       config->runs_automatic_on = true;
       // A node that switches itself off cannot confirm that, so every other member is preferred.
       if (!config->is_target_remote &&
-          (fencing.action == "on" || node_.nodes().standing().size() == 1)) {
+          (fencing.action == "on" || node_.nodes().seniority().size() == 1)) {
         fencing::add_target_as_executor(*config, fencing.target);
       }
     }
@@ -331,7 +332,7 @@ bool FencingCoordinator::is_busy(const fencing::Attempt& next,
   return device != nullptr && running >= fencing::action_limit(*device);
 }
 
-/// By these attributes the scheduler knows that it need not be done again.
+/// These attributes keep the scheduler from unfencing the node again.
 void FencingCoordinator::mark_as_unfenced(const std::string& node, const model::Values& marks) {
   for (const auto& [name, value] : marks) {
     node_.send(NodeAttribute{.node = node, .name = name, .value = value});

@@ -14,7 +14,7 @@ namespace mainstay::controller {
 void ActionHandler::apply(WallTime sent, const RunActions& message) {
   parts_.replica.apply(message, sent);
   parts_.history.record_withdrawals(message);
-  for (const OrderedAction& action : message.actions) {
+  for (const DispatchedAction& action : message.actions) {
     const bool waits = node_.in_flight().contains(action.key);
     if (parts_.dc.delivered(action.key) && !waits) {
       // Any other action was dropped because its node is not a member, and has not happened.
@@ -61,7 +61,7 @@ void ActionHandler::note_result(const OperationResult& result) {
                                    .took = result.took};
   const bool is_own =
       result.action.node == node_.self().name || parts_.sessions.holds(result.action.node);
-  node_.emit(Happened{event, is_own});
+  node_.emit(PublishEvent{event, is_own});
   parts_.history.add(
       model::observed::ActionEnded{event, result.exit_reason, result.action.on_fail == "ignore"});
   if (!is_own) {
@@ -83,7 +83,7 @@ void ActionHandler::note_result(const OperationResult& result) {
 }
 
 void ActionHandler::apply(WallTime sent, const OperationResult& message) {
-  const OrderedAction& action = message.action;
+  const DispatchedAction& action = message.action;
   const std::string count =
       formatted("fail-count-{}#{}_{}", action.resource, action.task, action.interval.count());
   const bool may_count = !is_expected(message);
@@ -116,7 +116,7 @@ void ActionHandler::apply(WallTime sent, const OperationLost& message) {
     node_.note(LogLevel::error, "action_lost",
                "no result was received for an action; treating it as failed",
                {{"action", describe(lost->second)}});
-    if (const OrderedAction& action = lost->second;
+    if (const DispatchedAction& action = lost->second;
         !action.resource.empty() && action.task != "cancel") {
       parts_.history.add(model::observed::ActionEnded{{.node = action.node,
                                                        .resource = action.resource,

@@ -53,7 +53,7 @@ void AttributeHandler::on(const ChangeAttribute& event) {
     return;
   }
   model::AttributeUpdate update = event.update;
-  update.dampening = std::min(dampening_of(update, node_.replica()), kLongestDampening);
+  update.dampening = std::min(dampening_of(update, node_.replica()), kMaxDampening);
   const bool is_dampened = update.dampening > Duration{0};
   const bool cluster_dampens = node_.supports(Feature::shared_dampening) && !update.is_private &&
                                !node_.attributes().is_private(update.name);
@@ -124,7 +124,7 @@ void AttributeHandler::announce(const std::string& node, const std::string& name
       event.node.id = id;
     }
   }
-  node_.emit(Happened{std::move(event)});
+  node_.emit(PublishEvent{std::move(event)});
 }
 
 }  // namespace mainstay::controller

@@ -9,7 +9,7 @@
 
 namespace mainstay::controller {
 
-void FencingHandler::apply(const FenceAsked& message) {
+void FencingHandler::apply(const FenceRequested& message) {
   parts_.dc.delivered(message.id);
   parts_.replica.apply(message);
   const auto record = node_.fencings().running().find(message.target);
@@ -99,7 +99,7 @@ void FencingHandler::apply(std::uint32_t from, WallTime sent, const FenceEnded& 
                                     .origin = result.origin,
                                     .succeeded = result.succeeded,
                                     .reason = result.reason};
-    node_.emit(Happened{event});
+    node_.emit(PublishEvent{event});
     parts_.history.add(event);
   }
   const std::error_code code = found_device || needless
@@ -139,7 +139,7 @@ void FencingHandler::apply(std::uint32_t from, const ForgetPast& message) {
   }
 }
 
-/// Probes follow unfencing, so only this node can tell in time that its resources still run.
+/// Probes follow unfencing, so only this node can report in time that its resources still run.
 void FencingHandler::report_return(bool runs_resources) {
   if (!node_.nodes().fenced().contains(node_.self().name)) {
     return;

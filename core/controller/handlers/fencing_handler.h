@@ -23,7 +23,7 @@ class FencingHandler {
   };
   FencingHandler(Context& node, Parts parts) : node_(node), parts_(parts) {}
 
-  void apply(const FenceAsked& message);
+  void apply(const FenceRequested& message);
   void apply(std::uint32_t from, const FenceStep& message);
   void apply(std::uint32_t from, WallTime sent, const FenceEnded& message);
   void apply(std::uint32_t from, WallTime sent, const PowerOnEnded& message);

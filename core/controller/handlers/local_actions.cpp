@@ -10,7 +10,7 @@
 
 namespace mainstay::controller {
 
-void LocalActions::run(const OrderedAction& action) {
+void LocalActions::run(const DispatchedAction& action) {
   // The DC may have planned a start before it received the request to shut down.
   if (node_.place().is_behind() ||
       (parts_.departure.is_leaving() && (action.task == "start" || action.task == "promote"))) {
@@ -44,7 +44,7 @@ void LocalActions::run(const OrderedAction& action) {
 }
 
 /// The DC computes a new transition, which repeats the action if it is still required.
-void LocalActions::refuse(const OrderedAction& action) {
+void LocalActions::refuse(const DispatchedAction& action) {
   OperationResult refused;
   refused.action = action;
   refused.status = model::OperationStatus::cancelled;
@@ -67,7 +67,7 @@ void LocalActions::finished(const model::ActionOutcome& outcome) {
       result->action.task != "notify" && is_expected(*result)) {
     parts_.migrations.note_settled_here(result->action.resource);
   }
-  if (result && (node_.is<InCluster>() || node_.is<Solo>())) {
+  if (result && (node_.is<InCluster>() || node_.is<LocalShutdown>())) {
     if (!node_.supports(Feature::full_history)) {
       result->kinds.reset();
     }
@@ -110,7 +110,7 @@ void LocalActions::align_monitors_with_history() {
   if (parts_.local.recurring() == 0) {
     return;
   }
-  node_.emit(parts_.local.keep_only([this](const OrderedAction& action) {
+  node_.emit(parts_.local.keep_only([this](const DispatchedAction& action) {
     return node_.in_flight().contains(action.key) ||
            cib::has_recurring_history(node_.cib(), node_.self().name, action.resource, action.task,
                                       action.interval);
@@ -123,10 +123,10 @@ void LocalActions::align_monitors_with_history() {
 /// A failure may still be on its way to the CIB, so the next heartbeat triggers a second look.
 void LocalActions::review_agents() {
   forget_missing_agents();
-  agents_changed_before_ = parts_.contact.next_echo();
+  agents_changed_before_ = parts_.contact.next_barrier();
 }
 
-void LocalActions::echo_returned(std::uint64_t number) {
+void LocalActions::barrier_returned(std::uint64_t number) {
   if (agents_changed_before_ && number >= *agents_changed_before_ && node_.synced()) {
     agents_changed_before_.reset();
     forget_missing_agents();

@@ -26,7 +26,7 @@ class LocalActions {
   LocalActions(Context& node, Parts parts, std::string uuid)
       : node_(node), parts_(parts), uuid_(std::move(uuid)) {}
 
-  void run(const OrderedAction& action);
+  void run(const DispatchedAction& action);
   void finished(const model::ActionOutcome& outcome);
   /// Probes the `started` resources that have no history and that no plan would probe.
   void probe_forgotten(const std::vector<std::string>& started);
@@ -35,10 +35,10 @@ class LocalActions {
 
   /// For AgentsChanged.
   void review_agents();
-  void echo_returned(std::uint64_t number);
+  void barrier_returned(std::uint64_t number);
 
  private:
-  void refuse(const OrderedAction& action);
+  void refuse(const DispatchedAction& action);
   void probe_hidden(const std::vector<std::string>& started);
   void forget_missing_agents();
 
@@ -46,7 +46,7 @@ class LocalActions {
   Parts parts_;
   std::string uuid_;
   std::uint64_t own_probes_ = 0;
-  std::optional<std::uint64_t> agents_changed_before_;  ///< that Echo
+  std::optional<std::uint64_t> agents_changed_before_;  ///< that Barrier
 };
 
 }  // namespace mainstay::controller

@@ -11,7 +11,7 @@
 namespace mainstay::controller {
 namespace {
 
-constexpr Duration kSyncPatience{10'000};
+constexpr Duration kSyncTimeout{10'000};
 constexpr std::uint64_t kNextRing = 4;  ///< so far apart are the numbers of two rings in succession
 /// More rounds than a cluster ever has.
 constexpr std::uint64_t kFarAhead = 1ULL << 32U;
@@ -59,8 +59,8 @@ void learn_of_fencings(Replica& replica, const SyncResult& result) {
 }  // namespace
 
 void Join::change_view(const model::View& view) {
-  if (auto* solo = parts_.place.in<Solo>()) {
-    solo->view = view;
+  if (auto* local_shutdown = parts_.place.in<LocalShutdown>()) {
+    local_shutdown->view = view;
     return;
   }
   const std::vector<std::uint32_t> remaining = stayed(node_.view(), view);
@@ -75,7 +75,7 @@ void Join::change_view(const model::View& view) {
   parts_.contact.note_delivery();
   const model::View before = parts_.place.change_view(view);
   if (cluster != nullptr) {
-    tell_of_hosts(before);
+    log_host_changes(before);
   }
   const auto names = [this](const auto& nodes) {
     std::vector<std::string> all;
@@ -128,12 +128,12 @@ bool Join::can_raise_level() const {
 }
 
 void Join::disconnect(const Disconnected& event) {
-  if (auto* solo = parts_.place.in<Solo>()) {
-    solo->view.reset();
+  if (auto* local_shutdown = parts_.place.in<LocalShutdown>()) {
+    local_shutdown->view.reset();
     return;
   }
   const auto* joining = parts_.place.in<Joining>();
-  std::optional<Missed> missed =
+  std::optional<OutageDeadlines> missed =
       joining != nullptr && node_.view().hosts.size() == 1 ? joining->missed : std::nullopt;
   if (!missed && node_.place().was_in_cluster() && node_.view().hosts.size() > 1 &&
       event.until_missed > Duration{0}) {
@@ -146,7 +146,7 @@ void Join::disconnect(const Disconnected& event) {
   node_.note(LogLevel::error, "corosync_lost",
              "lost the connection to corosync; resources keep running for now",
              {{"reason", event.reason}});
-  parts_.place.enter(Outside{missed});
+  parts_.place.enter(OutOfCluster{missed});
   parts_.place.set_behind(false);
   parts_.contact.note_delivery();
   parts_.storage.forget_all();
@@ -158,7 +158,7 @@ void Join::disconnect(const Disconnected& event) {
   parts_.clients.refuse_all("mainstayd lost the connection to corosync (" + event.reason + ")");
   node_.emit(CancelTimer{Timer::sync_watch});
   if (parts_.departure.is_leaving()) {
-    parts_.departure.go_solo();
+    parts_.departure.begin_local_shutdown();
   }
 }
 
@@ -178,13 +178,13 @@ std::vector<std::string> Join::started_to_offer() const {
   return {names.begin(), names.end()};
 }
 
-/// Every member tells, as each sees for itself who is there.
-void Join::tell_of_hosts(const model::View& before) {
+/// Every member logs the changes of its own view.
+void Join::log_host_changes(const model::View& before) {
   const auto tell = [this](const model::View& one, const model::View& other, bool present) {
     for (const model::Node& host : one.hosts) {
       if (std::none_of(other.hosts.begin(), other.hosts.end(),
                        [&](const model::Node& known) { return known.id == host.id; })) {
-        node_.emit(Happened{model::NodeEvent{{host.id, node_.name_of(host.id)}, present}});
+        node_.emit(PublishEvent{model::NodeEvent{{host.id, node_.name_of(host.id)}, present}});
       }
     }
   };
@@ -202,26 +202,27 @@ std::uint64_t Join::view_fingerprint() const {
 
 Offer Join::make_offer() const {
   const auto* cluster = parts_.place.in<InCluster>();
-  return {.ballot = ballot_,
-          .view = view_fingerprint(),
-          .name = node_.self().name,
-          .session = instance_ + "/" + std::to_string(ballot_),
-          .standing = cluster != nullptr ? node_.nodes().standing() : std::vector<std::uint32_t>{},
-          .quorate = cluster != nullptr && cluster->knows_all && cluster->confirmed &&
-                     !node_.place().is_behind(),
-          .version = node_.replica().document().version(),
-          .state_digest = node_.replica().digest(),
-          .level = level_,
-          .accepted = node_.replica().configurations().accepted(),
-          .restart = parts_.predecessor.record_to_offer(),
-          .store_lost = parts_.authority.is_store_lost(),
-          .fenced = node_.nodes().fenced(),
-          .uses_remotes =
-              cluster != nullptr && node_.remotes().idle().size() < node_.remotes().all().size(),
-          .started = started_to_offer(),
-          .has_been_member = node_.place().was_in_cluster() || parts_.predecessor.exists(),
-          .idle_remotes = parts_.predecessor.idle_remotes_to_offer(),
-          .migrations = parts_.migrations.all()};
+  return {
+      .ballot = ballot_,
+      .view = view_fingerprint(),
+      .name = node_.self().name,
+      .session = instance_ + "/" + std::to_string(ballot_),
+      .seniority = cluster != nullptr ? node_.nodes().seniority() : std::vector<std::uint32_t>{},
+      .quorate = cluster != nullptr && cluster->knows_all && cluster->confirmed &&
+                 !node_.place().is_behind(),
+      .version = node_.replica().document().version(),
+      .state_digest = node_.replica().digest(),
+      .level = level_,
+      .accepted = node_.replica().configurations().accepted(),
+      .restart = parts_.predecessor.record_to_offer(),
+      .store_lost = parts_.authority.is_store_lost(),
+      .fenced = node_.nodes().fenced(),
+      .uses_remotes =
+          cluster != nullptr && node_.remotes().idle().size() < node_.remotes().all().size(),
+      .started = started_to_offer(),
+      .has_been_member = node_.place().was_in_cluster() || parts_.predecessor.exists(),
+      .idle_remotes = parts_.predecessor.idle_remotes_to_offer(),
+      .migrations = parts_.migrations.all()};
 }
 
 /// The round under way, if any.
@@ -239,7 +240,7 @@ void Join::begin_round(std::uint64_t ballot) {
   if (auto* cluster = parts_.place.in<InCluster>()) {
     cluster->admission = Admission{std::move(round)};
     node_.send(make_offer());
-    node_.arm(Timer::sync_watch, kSyncPatience);
+    node_.arm(Timer::sync_watch, kSyncTimeout);
   } else {
     Joining next{.round = std::move(round)};
     if (const auto* joining = parts_.place.in<Joining>()) {
@@ -250,12 +251,12 @@ void Join::begin_round(std::uint64_t ballot) {
       next.was_apart = receiving->was_apart;
     } else {
       next.listens_until = node_.now().steady + node_.view().gathering;
-      next.missed = parts_.place.in<Outside>()->missed;
+      next.missed = parts_.place.in<OutOfCluster>()->missed;
     }
     parts_.place.enter(std::move(next));
     offer_when_met();
     node_.arm(Timer::sync_watch,
-              kSyncPatience + node_.view().gathering);  // others may listen as well
+              kSyncTimeout + node_.view().gathering);  // others may listen as well
   }
 }
 
@@ -285,7 +286,7 @@ void Join::receive_offer(std::uint32_t from, const Offer& offer) {
     return;  // of a view that is over
   }
   auto* joining = parts_.place.in<Joining>();
-  if (joining != nullptr && !offer.standing.empty()) {
+  if (joining != nullptr && !offer.seniority.empty()) {
     joining->listens_until = node_.now().steady;  // a cluster runs, and waits for our word
   }
   if (offer.ballot > ballot_) {
@@ -307,7 +308,7 @@ void Join::receive_offer(std::uint32_t from, const Offer& offer) {
   }
 }
 
-/// Everybody has heard the same offers by here.
+/// All members have received the same offers at this point.
 void Join::end_round(const EndRound& end) {
   SyncRound* const open = round();
   if (open != nullptr && open->ballot() == end.ballot && open->has_offer_of(node_.self().id)) {
@@ -339,16 +340,17 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
                "upgraded",
                {{"level", std::to_string(result.level)}});
   }
-  const std::vector<std::uint32_t> strangers = result.anew ? silent : std::vector<std::uint32_t>{};
+  const std::vector<std::uint32_t> unsynced_nodes =
+      result.is_new_cluster ? silent : std::vector<std::uint32_t>{};
   if (!contains(result.winners, node_.self().id)) {
-    lose_round(result, strangers);
+    lose_round(result, unsynced_nodes);
     return;
   }
   const auto joiner = result.joiners.find(node_.self().id);
   if (joiner != result.joiners.end()) {
-    begin_anew(joiner->second);
+    reset_joiner(joiner->second);
   }
-  parts_.replica.admit(result.joiners, result.standing, result.level, result.accepted,
+  parts_.replica.admit(result.joiners, result.seniority, result.level, result.accepted,
                        result.restarts, result.started);
   parts_.replica.learn_of_idle_remotes(result.idle_remotes);
   parts_.replica.miss(silent);
@@ -363,11 +365,11 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   // The disk shows that the previous daemon was confirmed in this same ring.
   const bool was_sole_survivor =
       node_.view().hosts.size() == 1 && result.accepted.ring == node_.view().ring_seq;
-  enter_cluster(result.quorate || was_sole_survivor, strangers);
+  enter_cluster(result.quorate || was_sole_survivor, unsynced_nodes);
 }
 
 /// A new history: what ran before is found by probes.
-void Join::begin_anew(const Member& self) {
+void Join::reset_joiner(const Member& self) {
   if (self.name != node_.self().name) {
     node_.note(LogLevel::warning, "duplicate_node_name",
                "another node has the same name as this node. Give each node a unique name in "
@@ -376,25 +378,25 @@ void Join::begin_anew(const Member& self) {
   }
   parts_.place.begin_session(self);
   if (node_.place().is_behind()) {
-    parts_.contact.send_barrier();  // what was said before is void
+    parts_.contact.send_barrier();  // Earlier messages are void.
   }
   parts_.departure.start_over();
   node_.emit(parts_.local.abandon());
   parts_.predecessor.restore_attributes(member_levels_);
 }
 
-void Join::lose_round(const SyncResult& result, const std::vector<std::uint32_t>& strangers) {
+void Join::lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes) {
   const auto* joining = parts_.place.in<Joining>();
   parts_.place.enter(Receiving{.round = result.round,
                                .was_apart = joining == nullptr || joining->was_apart,
                                .knows_all = result.quorate,
-                               .strangers = strangers});
+                               .unsynced_nodes = unsynced_nodes});
   parts_.clients.lost("this node is adopting the state of another partition");
   parts_.transport.drop_queued();
   parts_.storage.forget_all();
   parts_.replica.forget_cluster();
-  begin_anew(result.joiners.at(node_.self().id));
-  node_.arm(Timer::sync_watch, kSyncPatience);
+  reset_joiner(result.joiners.at(node_.self().id));
+  node_.arm(Timer::sync_watch, kSyncTimeout);
 }
 
 Join::Kept Join::receive_snapshot(const Snapshot& snapshot) {
@@ -413,7 +415,7 @@ Join::Kept Join::receive_snapshot(const Snapshot& snapshot) {
   keep_aside_if_diverged(*cluster, receiving->was_apart);
   parts_.replica = std::move(*cluster);
   Kept after = std::move(receiving->after);
-  enter_cluster(receiving->knows_all, receiving->strangers);
+  enter_cluster(receiving->knows_all, receiving->unsynced_nodes);
   return after;
 }
 
@@ -454,12 +456,12 @@ void Join::keep_aside_if_diverged(const Replica& cluster, bool was_apart) {
       "local configuration diverged from the cluster's; using the cluster's and saving the local "
       "one as a backup",
       {{"ours", ours.text()}, {"cluster", theirs.text()}});
-  node_.emit(KeepAside{.text = node_.cib().configuration_text(), .why = why});
+  node_.emit(SaveDivergedCib{.text = node_.cib().configuration_text(), .why = why});
 }
 
-void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> strangers) {
-  parts_.place.enter(
-      InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)});
+void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nodes) {
+  parts_.place.enter(InCluster{
+      .knows_all = knows_all, .confirmed = knows_all, .unsynced_nodes = std::move(unsynced_nodes)});
   parts_.predecessor.complete(member_levels_);
   for (const auto& [key, action] : node_.in_flight()) {
     parts_.migrations.note_action(action);
@@ -472,7 +474,7 @@ void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> strangers) {
   parts_.storage.report_if_current();
   node_.note(LogLevel::notice, "sync_done", "this node is synchronized with the cluster",
              {{"version", node_.cib().version().text()},
-              {"dc", node_.name_of(node_.nodes().standing().front())}});
+              {"dc", node_.name_of(node_.nodes().seniority().front())}});
 }
 
 void Join::sync_overdue() {
@@ -487,28 +489,28 @@ void Join::sync_overdue() {
     go_on_without_silent();
   }
   if (parts_.departure.is_leaving() && !node_.synced()) {
-    parts_.departure.go_solo();
+    parts_.departure.begin_local_shutdown();
   } else if (node_.is<Receiving>()) {
     node_.note(LogLevel::warning, "sync_timeout",
                "timed out waiting for the cluster state; requesting it again");
     begin_round(ballot_ + 1);
   } else if (node_.is<Joining>() && round()->silent().size() + 1 == node_.view().members.size()) {
-    // Members of the first release that saw nobody come ignore a newcomer's low ballots.
+    // Members of the first release that saw no node arrive ignore a newcomer's low ballots.
     begin_round(ballot_ + kFarAhead);
   } else if (round() != nullptr) {
-    node_.arm(Timer::sync_watch, kSyncPatience);
+    node_.arm(Timer::sync_watch, kSyncTimeout);
   }
 }
 
-/// Who is silent is of no running cluster.
+/// A silent member is not part of a running cluster.
 bool Join::may_close_round() const {
   const auto* cluster = parts_.place.in<InCluster>();
-  if (cluster == nullptr || cluster->admission->round.has_rival(node_.nodes().standing())) {
+  if (cluster == nullptr || cluster->admission->round.has_rival(node_.nodes().seniority())) {
     return false;
   }
   const std::vector<std::uint32_t> silent = cluster->admission->round.silent();
   return std::none_of(silent.begin(), silent.end(),
-                      [this](std::uint32_t id) { return contains(node_.nodes().standing(), id); });
+                      [this](std::uint32_t id) { return contains(node_.nodes().seniority(), id); });
 }
 
 /// A newcomer that hangs must not stop those who work; one of ours that hangs is waited for.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Views and joining. A view that only loses members is taken as it is. Anybody new (a process that
-// went and came is gone and new), or anybody who offers, starts a round: all offer, all decide
-// alike, the oldest winner sends its replica to those who lost. Winners go on at the decision;
-// losers keep what is ordered after it until they have the replica as of the decision.
+// Views and joining. A view that only loses members needs no round. A new member, a restarted
+// process or any offer begins a round: all members offer and compute the same decision, and the
+// oldest winner sends its replica to the losers. Winners continue at the decision. Losers keep the
+// messages that are ordered after it until they have the replica as of the decision.
 #pragma once
 
 #include <cstdint>
@@ -64,17 +64,17 @@ class Join {
  private:
   SyncRound* round();
   void begin_round(std::uint64_t ballot);
-  void begin_anew(const Member& self);
+  void reset_joiner(const Member& self);
   bool all_hosts_are_there() const;
   bool can_raise_level() const;
   Offer make_offer() const;
   std::vector<std::string> started_to_offer() const;
-  void tell_of_hosts(const model::View& before);
+  void log_host_changes(const model::View& before);
   std::uint64_t view_fingerprint() const;
   void conclude_round(std::vector<std::uint32_t> silent = {});
-  void lose_round(const SyncResult& result, const std::vector<std::uint32_t>& strangers);
+  void lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes);
   void keep_aside_if_diverged(const Replica& cluster, bool was_apart);
-  void enter_cluster(bool knows_all, std::vector<std::uint32_t> strangers);
+  void enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nodes);
   void go_on_without_silent();
   bool may_close_round() const;
 

@@ -20,7 +20,7 @@ void AttributeSender::set(const model::AttributeUpdate& update) {
   }
 }
 
-/// While the cluster's state is not here it is not known what it knows.
+/// Without the cluster's state, it is unknown which values the cluster has.
 void AttributeSender::send_due() {
   if (!node_.synced()) {
     return;
@@ -31,7 +31,7 @@ void AttributeSender::send_due() {
   for (model::AttributeUpdate& update :
        own_.due(node_.now().steady, known, node_.supports(Feature::shared_dampening))) {
     node_.send(NodeAttribute{node_.self().name, std::move(update.name), std::move(update.value), 0,
-                             update.is_private, std::min(update.dampening, kLongestDampening)});
+                             update.is_private, std::min(update.dampening, kMaxDampening)});
   }
   const auto next = own_.next();
   if (next && next != armed_) {

@@ -10,7 +10,7 @@
 namespace mainstay::controller {
 
 /// It fits 32 bits on the wire.
-inline constexpr Duration kLongestDampening = std::chrono::days{30};
+inline constexpr Duration kMaxDampening = std::chrono::days{30};
 
 class AttributeSender {
  public:

@@ -13,7 +13,7 @@ namespace mainstay::controller {
 namespace {
 
 constexpr Duration kShortestInterval{10};
-constexpr Duration kLongestDelay = std::chrono::days{366};
+constexpr Duration kMaxDelay = std::chrono::days{366};
 
 Duration first_gap(const PackedAction& action, Duration interval) {
   const std::string name = std::string(action.resource()).append("_").append(action.task());
@@ -28,7 +28,7 @@ TimePoint at_next_beat(TimePoint due, Duration interval) {
   return TimePoint((since + beat - Duration{1}) / beat * beat);
 }
 
-bool wants_shell(const OrderedAction& action) {
+bool wants_shell(const DispatchedAction& action) {
   for (const char* name : {"agent-implementation", "agent_implementation"}) {
     const auto found = action.meta.find(name);
     if (found != action.meta.end()) {
@@ -38,16 +38,16 @@ bool wants_shell(const OrderedAction& action) {
   return false;
 }
 
-constexpr int kMostTolerance = 1'000;
+constexpr int kMaxTolerance = 1'000;
 
-/// 1 where nothing (or nothing sensible) is said.
-int tolerance_of(const OrderedAction& action) {
+/// 1 if the value is missing or invalid.
+int tolerance_of(const DispatchedAction& action) {
   const auto found = action.meta.find("monitor-tolerance");
   const int value = found == action.meta.end() ? 1 : leading_number<int>(found->second).value_or(1);
-  return std::clamp(value, 1, kMostTolerance);
+  return std::clamp(value, 1, kMaxTolerance);
 }
 
-OperationResult result_of(OrderedAction action, const model::ActionOutcome& outcome) {
+OperationResult result_of(DispatchedAction action, const model::ActionOutcome& outcome) {
   return {.action = std::move(action),
           .call_id = static_cast<std::int64_t>(outcome.call_id),
           .rc = outcome.exit_code,
@@ -61,16 +61,16 @@ OperationResult result_of(OrderedAction action, const model::ActionOutcome& outc
 
 }  // namespace
 
-Duration start_delay(const OrderedAction& action) {
+Duration start_delay(const DispatchedAction& action) {
   const auto found = action.meta.find("start-delay");
   const auto value =
       found == action.meta.end() ? 0 : leading_number<Duration::rep>(found->second).value_or(0);
-  return std::clamp(Duration{value}, Duration{0}, kLongestDelay);
+  return std::clamp(Duration{value}, Duration{0}, kMaxDelay);
 }
 
-OrderedAction probe_of_started(std::string resource, std::string node, std::string key) {
+DispatchedAction probe_of_started(std::string resource, std::string node, std::string key) {
   constexpr Duration kTimeout{20'000};  // Pacemaker's default
-  OrderedAction probe;
+  DispatchedAction probe;
   probe.key = std::move(key);
   probe.node = std::move(node);
   probe.resource = std::move(resource);
@@ -79,7 +79,7 @@ OrderedAction probe_of_started(std::string resource, std::string node, std::stri
   return probe;
 }
 
-Effect LocalOperations::run(OrderedAction action, Running running) {
+Effect LocalOperations::run(DispatchedAction action, Running running) {
   const std::uint64_t call = next_call_++;
   running_.emplace(call, std::move(running));
   const bool force_shell = wants_shell(action);
@@ -95,9 +95,9 @@ Effect LocalOperations::run(OrderedAction action, Running running) {
                     .force_shell = force_shell}};
 }
 
-Effect LocalOperations::run_awaited(const OrderedAction& action, std::uint64_t timer) {
+Effect LocalOperations::run_awaited(const DispatchedAction& action, std::uint64_t timer) {
   ++awaited_;
-  return run(action, {.awaited = std::make_unique<const OrderedAction>(action), .timer = timer});
+  return run(action, {.awaited = std::make_unique<const DispatchedAction>(action), .timer = timer});
 }
 
 Effect LocalOperations::repeat(Recurring& entry) {
@@ -114,7 +114,7 @@ void LocalOperations::end(TimerByKey::iterator entry, std::vector<Effect>& effec
   }
 }
 
-std::vector<Effect> LocalOperations::order(const OrderedAction& action, TimePoint now) {
+std::vector<Effect> LocalOperations::order(const DispatchedAction& action, TimePoint now) {
   std::vector<Effect> effects;
   if (changes_state(action.task)) {
     auto entry = timers_.lower_bound(Key{action.resource, "", Duration{0}});
@@ -152,7 +152,7 @@ std::vector<Effect> LocalOperations::order(const OrderedAction& action, TimePoin
   return effects;
 }
 
-std::optional<OperationResult> LocalOperations::assumed(const OrderedAction& ordered) {
+std::optional<OperationResult> LocalOperations::assumed(const DispatchedAction& ordered) {
   if (ordered.interval == Duration{0} || start_delay(ordered) == Duration{0}) {
     return std::nullopt;
   }
@@ -186,7 +186,8 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   awaited_ -= ran.awaited ? 1 : 0;
   if (ran.timer == 0) {
     OperationResult result = result_of(*ran.awaited, outcome);
-    if (outcome.run_as) {  // the history is to tell what runs here; the scheduler sees the change
+    // The history records what really runs here, so that the scheduler detects the change.
+    if (outcome.run_as) {
       result.action.agent = outcome.run_as->agent;
       result.action.parameters = outcome.run_as->parameters;
     }
@@ -198,7 +199,7 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
       return std::nullopt;
     }
     OperationResult result = result_of(*ran.awaited, outcome);
-    result.status = model::OperationStatus::cancelled;  // ended before anybody heard of it
+    result.status = model::OperationStatus::cancelled;  // It ended before any result was reported.
     return result;
   }
   Recurring& entry = recurring->second;
@@ -249,12 +250,12 @@ bool LocalOperations::tolerated(const model::ActionOutcome& outcome, Recurring& 
     entry.timeouts = 0;
     return false;
   }
-  effects.emplace_back(Note{LogLevel::warning,
-                            "monitor_timeout_tolerated",
-                            "monitor timed out; not yet treated as a failure (monitor-tolerance)",
-                            {{"resource", std::string(entry.action.resource())},
-                             {"in_a_row", std::to_string(entry.timeouts)},
-                             {"monitor-tolerance", std::to_string(tolerance)}}});
+  effects.emplace_back(Log{LogLevel::warning,
+                           "monitor_timeout_tolerated",
+                           "monitor timed out; not yet treated as a failure (monitor-tolerance)",
+                           {{"resource", std::string(entry.action.resource())},
+                            {"in_a_row", std::to_string(entry.timeouts)},
+                            {"monitor-tolerance", std::to_string(tolerance)}}});
   return true;
 }
 
@@ -264,16 +265,16 @@ void LocalOperations::remark(const model::ActionOutcome& outcome, Recurring& ent
   if (made == Latency::Remark::none) {
     return;
   }
-  effects.emplace_back(Note{LogLevel::warning,
-                            "monitor_slow",
-                            made == Latency::Remark::rising
-                                ? "monitor duration is increasing"
-                                : "monitor duration is close to its timeout",
-                            {{"resource", std::string(entry.action.resource())},
-                             {"took_ms", std::to_string(outcome.took.count())},
-                             {"recently_ms", std::to_string(entry.latency.recent().count())},
-                             {"usually_ms", std::to_string(entry.latency.usual().count())},
-                             {"timeout_ms", std::to_string(entry.action.timeout().count())}}});
+  effects.emplace_back(Log{LogLevel::warning,
+                           "monitor_slow",
+                           made == Latency::Remark::rising
+                               ? "monitor duration is increasing"
+                               : "monitor duration is close to its timeout",
+                           {{"resource", std::string(entry.action.resource())},
+                            {"took_ms", std::to_string(outcome.took.count())},
+                            {"recently_ms", std::to_string(entry.latency.recent().count())},
+                            {"usually_ms", std::to_string(entry.latency.usual().count())},
+                            {"timeout_ms", std::to_string(entry.action.timeout().count())}}});
 }
 
 std::vector<model::MonitorTimes> LocalOperations::times() const {
@@ -339,7 +340,7 @@ void LocalOperations::follow_hint(Recurring& entry, TimePoint now, std::vector<E
   }
 }
 
-/// Hints for what nobody monitors would only be thrown away.
+/// Hints for a resource without a monitor would only be discarded.
 void LocalOperations::end_watch_unless_monitored(const std::string& resource,
                                                  std::vector<Effect>& effects) const {
   const auto entry = timers_.lower_bound(Key{resource, "", Duration{0}});
@@ -359,7 +360,7 @@ bool LocalOperations::cancel(const std::string& resource, const std::string& ope
   return true;
 }
 
-OperationCancelled LocalOperations::cancel(const OrderedAction& action,
+OperationCancelled LocalOperations::cancel(const DispatchedAction& action,
                                            std::vector<Effect>& effects) {
   const auto operation = action.meta.find("operation");
   OperationCancelled cancelled{
@@ -373,7 +374,7 @@ OperationCancelled LocalOperations::cancel(const OrderedAction& action,
 }
 
 std::vector<Effect> LocalOperations::keep_only(
-    const std::function<bool(const OrderedAction&)>& wanted) {
+    const std::function<bool(const DispatchedAction&)>& wanted) {
   std::vector<Effect> effects;
   for (auto entry = timers_.begin(); entry != timers_.end();) {
     const auto here = entry++;
@@ -386,8 +387,8 @@ std::vector<Effect> LocalOperations::keep_only(
   return effects;
 }
 
-std::vector<OrderedAction> LocalOperations::unfinished_changes() const {
-  std::vector<OrderedAction> actions;
+std::vector<DispatchedAction> LocalOperations::unfinished_changes() const {
+  std::vector<DispatchedAction> actions;
   for (const auto& [call, running] : running_) {
     if (running.awaited && changes_state(running.awaited->task)) {
       actions.push_back(*running.awaited);
@@ -397,7 +398,7 @@ std::vector<OrderedAction> LocalOperations::unfinished_changes() const {
 }
 
 std::vector<Effect> LocalOperations::abandon() {
-  std::vector<Effect> effects = keep_only([](const OrderedAction&) { return false; });
+  std::vector<Effect> effects = keep_only([](const DispatchedAction&) { return false; });
   for (const auto& [timer, action] : std::exchange(delayed_, {})) {
     effects.emplace_back(CancelTimer{timer});
   }

@@ -27,11 +27,11 @@ namespace mainstay::controller {
 
 /// How long after its order an operation begins: its option start-delay, which the scheduler gives
 /// in milliseconds.
-Duration start_delay(const OrderedAction& action);
+Duration start_delay(const DispatchedAction& action);
 
 /// A probe without agent and parameters. The executor uses those with which it started the
 /// resource.
-OrderedAction probe_of_started(std::string resource, std::string node, std::string key);
+DispatchedAction probe_of_started(std::string resource, std::string node, std::string key);
 
 class LocalOperations {
  public:
@@ -41,11 +41,11 @@ class LocalOperations {
   /// Runs an ordered action. A recurring one keeps running until it is cancelled; what changes the
   /// resource's state (start, stop, promote, …) ends the recurring ones of that resource. It begins
   /// after its start_delay().
-  std::vector<Effect> order(const OrderedAction& action, TimePoint now);
+  std::vector<Effect> order(const DispatchedAction& action, TimePoint now);
 
   /// What is to be told at once of a recurring operation that was ordered to begin later: nobody
   /// waits for it, and until then it counts as good.
-  std::optional<OperationResult> assumed(const OrderedAction& ordered);
+  std::optional<OperationResult> assumed(const DispatchedAction& ordered);
 
   /// The end of a RunAction; gives the result to be told, if any. With the meta attribute (or the
   /// operation's option) monitor-tolerance=N a recurring monitor that was good counts as failed
@@ -68,16 +68,16 @@ class LocalOperations {
               std::vector<Effect>& effects);
 
   /// The same for an ordered "cancel"; gives its answer.
-  OperationCancelled cancel(const OrderedAction& action, std::vector<Effect>& effects);
+  OperationCancelled cancel(const DispatchedAction& action, std::vector<Effect>& effects);
 
   /// Ends the recurring operations for which `wanted` says no.
-  std::vector<Effect> keep_only(const std::function<bool(const OrderedAction&)>& wanted);
+  std::vector<Effect> keep_only(const std::function<bool(const DispatchedAction&)>& wanted);
 
   /// Ends everything recurring and forgets who waits for what still runs.
   std::vector<Effect> abandon();
 
   /// The ordered actions that change the state of a resource and have not ended.
-  std::vector<OrderedAction> unfinished_changes() const;
+  std::vector<DispatchedAction> unfinished_changes() const;
 
   /// Of every recurring operation that has run.
   std::vector<model::MonitorTimes> times() const;
@@ -114,13 +114,13 @@ class LocalOperations {
   };
   struct Running {
     /// Null: a repetition, which nobody waits for.
-    std::unique_ptr<const OrderedAction> awaited = {};
+    std::unique_ptr<const DispatchedAction> awaited = {};
     std::uint64_t timer = 0;  ///< of a recurring one; 0: a single one
   };
   using TimerByKey = std::map<Key, std::uint64_t>;
 
-  Effect run(OrderedAction action, Running running);
-  Effect run_awaited(const OrderedAction& action, std::uint64_t timer = 0);
+  Effect run(DispatchedAction action, Running running);
+  Effect run_awaited(const DispatchedAction& action, std::uint64_t timer = 0);
   Effect repeat(Recurring& entry);
   void end(TimerByKey::iterator entry, std::vector<Effect>& effects);
   void end_watch_unless_monitored(const std::string& resource, std::vector<Effect>& effects) const;
@@ -139,7 +139,7 @@ class LocalOperations {
   std::unordered_map<std::uint64_t, Recurring> recurring_;
   TimerByKey timers_;
   /// Single ones that have not begun, by their timer.
-  std::map<std::uint64_t, OrderedAction> delayed_;
+  std::map<std::uint64_t, DispatchedAction> delayed_;
 };
 
 }  // namespace mainstay::controller

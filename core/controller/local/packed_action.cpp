@@ -7,15 +7,15 @@
 
 namespace mainstay::controller {
 
-PackedAction::PackedAction(const OrderedAction& action)
+PackedAction::PackedAction(const DispatchedAction& action)
     : interval_(action.interval), timeout_(action.timeout) {
   std::string bytes;
   packing::Packer{bytes}(action);
   texts_.assign(bytes.begin(), bytes.end());
 }
 
-OrderedAction PackedAction::unpacked() const {
-  OrderedAction action;
+DispatchedAction PackedAction::unpacked() const {
+  DispatchedAction action;
   packing::Unpacker({texts_.data(), texts_.size()})(action);
   return action;
 }

@@ -13,9 +13,9 @@ namespace mainstay::controller {
 
 class PackedAction {
  public:
-  explicit PackedAction(const OrderedAction& action);
+  explicit PackedAction(const DispatchedAction& action);
 
-  OrderedAction unpacked() const;
+  DispatchedAction unpacked() const;
 
   /// The views hold as long as this does, wherever it is moved.
   std::string_view resource() const;

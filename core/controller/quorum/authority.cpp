@@ -16,7 +16,7 @@ constexpr Duration kRestart{15'000};  ///< more than a mainstayd needs to be bac
 
 /// Without members that were fenced and still run.
 NodeIds Authority::active_members() const {
-  return {node_.nodes().standing().begin(), node_.nodes().standing().end()};
+  return {node_.nodes().seniority().begin(), node_.nodes().seniority().end()};
 }
 
 /// Whether a member must have every change that was acknowledged without a warning. This is the
@@ -48,9 +48,10 @@ std::vector<std::string> Authority::silent_hosts() const {
     return names;
   }
   for (const model::Node& host : node_.view().hosts) {
-    const bool stranger = std::find(cluster->strangers.begin(), cluster->strangers.end(),
-                                    host.id) != cluster->strangers.end();
-    if (!node_.nodes().members().contains(host.id) && (stranger || !has_all_changes())) {
+    const bool is_unsynced =
+        std::find(cluster->unsynced_nodes.begin(), cluster->unsynced_nodes.end(), host.id) !=
+        cluster->unsynced_nodes.end();
+    if (!node_.nodes().members().contains(host.id) && (is_unsynced || !has_all_changes())) {
       names.push_back(node_.name_of(host.id));
     }
   }
@@ -72,49 +73,49 @@ bool Authority::waits_for_silent_hosts() {
   return true;
 }
 
-Facts Authority::wanted_facts() {
-  Facts facts{.dc = node_.self().id,
-              .quorate = node_.view().quorate && !waits_for_silent_hosts(),
-              .hosts = node_.view().hosts,
-              .configured = {}};
+QuorumInfo Authority::expected_quorum_info() {
+  QuorumInfo quorum_info{.dc = node_.self().id,
+                         .quorate = node_.view().quorate && !waits_for_silent_hosts(),
+                         .hosts = node_.view().hosts,
+                         .configured = {}};
   for (const model::Node& node : node_.view().configured) {
     if (std::string name = node_.known_name(node.id); !name.empty()) {
-      facts.configured.push_back({node.id, std::move(name)});
+      quorum_info.configured.push_back({node.id, std::move(name)});
     }
   }
   for (const auto& member : node_.nodes().members()) {
     const bool listed =
-        std::any_of(facts.configured.begin(), facts.configured.end(),
+        std::any_of(quorum_info.configured.begin(), quorum_info.configured.end(),
                     [&](const model::Node& node) { return node.id == member.first; });
     if (!listed) {
-      facts.configured.push_back({member.first, member.second.name});
+      quorum_info.configured.push_back({member.first, member.second.name});
     }
   }
   if (node_.supports(Feature::store_reports) && is_confirmed()) {
-    facts.ring = node_.view().ring_seq;
+    quorum_info.ring = node_.view().ring_seq;
   }
-  return facts;
+  return quorum_info;
 }
 
-bool Authority::accept(const Facts& facts) {
-  const bool of_this_view =
-      std::ranges::equal(facts.hosts, node_.view().hosts, {}, &model::Node::id, &model::Node::id);
+bool Authority::accept(const QuorumInfo& quorum_info) {
+  const bool of_this_view = std::ranges::equal(quorum_info.hosts, node_.view().hosts, {},
+                                               &model::Node::id, &model::Node::id);
   const auto* cluster = place_.in<InCluster>();
   const bool admits = cluster != nullptr && cluster->admission && !cluster->admission->overdue;
-  if ((!of_this_view || admits) && node_.supports(Feature::view_bound_facts)) {
-    return false;  // The members have changed since, and the DC sends new facts.
+  if ((!of_this_view || admits) && node_.supports(Feature::view_bound_quorum_info)) {
+    return false;  // The members have changed since, and the DC sends a new QuorumInfo.
   }
   if (cluster != nullptr && !admits) {
-    take_authority_from(facts);
+    take_authority_from(quorum_info);
   }
   return true;
 }
 
-void Authority::take_authority_from(const Facts& facts) {
+void Authority::take_authority_from(const QuorumInfo& quorum_info) {
   auto& cluster = *place_.in<InCluster>();
   cluster.confirmed =
-      node_.supports(Feature::store_reports) ? facts.ring.has_value() : facts.quorate;
-  if (!facts.quorate) {
+      node_.supports(Feature::store_reports) ? quorum_info.ring.has_value() : quorum_info.quorate;
+  if (!quorum_info.quorate) {
     return;
   }
   if (const std::vector<std::string> silent = silent_hosts(); !silent.empty()) {
@@ -129,7 +130,7 @@ void Authority::take_authority_from(const Facts& facts) {
     without_store_.clear();
   }
   cluster.stopped_waiting = true;
-  cluster.strangers.clear();
+  cluster.unsynced_nodes.clear();
   cluster.silent_since.reset();
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What this partition may do. corosync's quorum counts hosts, so it proves neither that the members
-// have all acknowledged changes nor, with two_node, that no other partition is at work.
+// The permissions of this partition. corosync's quorum counts hosts, so it proves neither that the
+// members have all acknowledged changes nor, with two_node, that no other partition is at work.
 #pragma once
 
 #include <string>
@@ -28,10 +28,10 @@ class Authority {
   /// member has. Also hosts whose mainstayd was silent when this cluster began: they may run
   /// anything.
   std::vector<std::string> silent_hosts() const;
-  /// What this node would publish as the DC. It may arm Timer::silent_host.
-  Facts wanted_facts();
-  /// Takes the DC's facts. False if they are about another view, and void.
-  bool accept(const Facts& facts);
+  /// The message that this node would publish as the DC. It may arm Timer::silent_host.
+  QuorumInfo expected_quorum_info();
+  /// Takes the DC's QuorumInfo. False if it is about another view, and void.
+  bool accept(const QuorumInfo& quorum_info);
   /// Call it before the view of a member is replaced by `next`. `after_gap`: this host has missed
   /// rings, so it may have been stalled while others continued.
   void review(const model::View& next, bool after_gap);
@@ -43,7 +43,7 @@ class Authority {
   bool has_all_changes() const;
   bool is_confirmed() const;
   bool waits_for_silent_hosts();
-  void take_authority_from(const Facts& facts);
+  void take_authority_from(const QuorumInfo& quorum_info);
 
   Context& node_;
   Place& place_;

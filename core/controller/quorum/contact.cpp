@@ -23,7 +23,7 @@ void Contact::beat() {
           : feeds_watchdog && (node_.is<Joining>() || node_.is<Receiving>());
   if (is_wanted && !heartbeat_sent_) {
     heartbeat_sent_ = node_.now();
-    node_.send(Echo{++echoes_});
+    node_.send(Barrier{++echoes_});
     node_.arm(Timer::heartbeat_overdue, std::max(node_.view().gathering, kShortestSilence));
   }
 }
@@ -47,9 +47,9 @@ void Contact::note_silence() {
   }
 }
 
-/// Orders in what is heard next may be void by now: the others went on.
+/// The actions in the next messages may be void by now, because the other members have continued.
 void Contact::resume() {
-  if (!node_.is<Outside>() && !node_.is<Solo>()) {
+  if (!node_.is<OutOfCluster>() && !node_.is<LocalShutdown>()) {
     node_.note(LogLevel::warning, "daemon_stalled",
                "mainstayd was stalled; it runs no actions until it has caught up with the cluster");
     place_.set_behind(true);
@@ -59,15 +59,16 @@ void Contact::resume() {
 
 void Contact::send_barrier() {
   barrier_ = ++echoes_;
-  node_.send(Echo{barrier_});
+  node_.send(Barrier{barrier_});
 }
 
 /// A node that is alone takes no part in the cluster, whatever corosync reports.
-bool Contact::is_in_contact(TimePoint now, Duration patience) const {
-  return !node_.is<Solo>() && (!heartbeat_sent_ || now - heartbeat_sent_->steady <= patience);
+bool Contact::is_in_contact(TimePoint now, Duration timeout) const {
+  return !node_.is<LocalShutdown>() &&
+         (!heartbeat_sent_ || now - heartbeat_sent_->steady <= timeout);
 }
 
-void Contact::echo_returned(std::uint64_t number) {
+void Contact::barrier_returned(std::uint64_t number) {
   if (number >= barrier_) {
     place_.set_behind(false);
   }
@@ -84,8 +85,9 @@ std::string Contact::stale_notice() const {
 
 void Contact::check(Invariants& invariants) const {
   invariants.require(!stale_ || heartbeat_sent_, "the status is stale only during a heartbeat");
-  invariants.require(!place_.is_behind() || !(node_.is<Outside>() || node_.is<Solo>()),
-                     "only a node that receives the cluster's messages can be behind");
+  invariants.require(
+      !place_.is_behind() || !(node_.is<OutOfCluster>() || node_.is<LocalShutdown>()),
+      "only a node that receives the cluster's messages can be behind");
 }
 
 }  // namespace mainstay::controller

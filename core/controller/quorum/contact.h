@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether this node still receives what the cluster orders. It sends an Echo to itself as a
+// Whether this node still receives what the cluster orders. It sends a Barrier to itself as a
 // heartbeat, and as a barrier after a stall.
 #pragma once
 
@@ -23,15 +23,15 @@ class Contact {
   void note_delivery();
   /// For Timer::heartbeat_overdue.
   void note_silence();
-  /// The daemon was stalled. It is behind until its next Echo has returned.
+  /// The daemon was stalled. It is behind until its next Barrier has returned.
   void resume();
-  /// The Echo that was to end the stall is void.
+  /// The Barrier that was to end the stall is void.
   void send_barrier();
-  void echo_returned(std::uint64_t number);
-  std::uint64_t next_echo() const { return echoes_ + 1; }
+  void barrier_returned(std::uint64_t number);
+  std::uint64_t next_barrier() const { return echoes_ + 1; }
 
   /// See Controller::is_in_contact().
-  bool is_in_contact(TimePoint now, Duration patience) const;
+  bool is_in_contact(TimePoint now, Duration timeout) const;
   /// No heartbeat has returned for longer than corosync needs to form a ring.
   bool is_stale() const { return stale_; }
   /// For `status`, if is_stale().
@@ -44,7 +44,7 @@ class Contact {
   Place& place_;
   const AttributeSender& attributes_;
   std::uint64_t echoes_ = 0;           ///< sent so far
-  std::uint64_t barrier_ = 0;          ///< the Echo that ends Place::is_behind()
+  std::uint64_t barrier_ = 0;          ///< the Barrier that ends Place::is_behind()
   std::optional<Now> heartbeat_sent_;  ///< no own message was delivered since then
   bool stale_ = false;
 };

@@ -37,9 +37,9 @@ bool has_fault(const RemoteNode& node, const std::string& member, LinkFault faul
 
 /// The agent and the parameters may be those with which the resource was started.
 bool check_result(const Replica& replica, const std::string& name, OperationResult& result) {
-  OrderedAction& action = result.action;
+  DispatchedAction& action = result.action;
   if (const auto known = replica.in_flight().find(action.key); known != replica.in_flight().end()) {
-    OrderedAction ordered = known->second;
+    DispatchedAction ordered = known->second;
     ordered.agent = std::move(action.agent);
     ordered.parameters = std::move(action.parameters);
     action = std::move(ordered);
@@ -88,7 +88,7 @@ bool is_plain_name(const std::string& text) {
 bool controls_remotes(const Replica& replica, const model::View& view) {
   return view.quorate ||
          others_are_down(view,
-                         {replica.nodes().standing().begin(), replica.nodes().standing().end()},
+                         {replica.nodes().seniority().begin(), replica.nodes().seniority().end()},
                          replica.nodes().down()) ||
          cib::cluster_option(replica.document(), "no-quorum-policy") == "ignore";
 }

@@ -10,17 +10,17 @@ namespace mainstay::controller {
 
 /// A stalled daemon may have outdated actions, so it holds no sessions.
 RemoteSupervisor::Situation RemoteSupervisor::current_situation() const {
-  if (!node_.is<Solo>() && (!node_.is<InCluster>() || node_.place().is_behind())) {
+  if (!node_.is<LocalShutdown>() && (!node_.is<InCluster>() || node_.place().is_behind())) {
     return {};
   }
   // During a join round, this node may have quorum and the outdated state of its former partition.
   const bool is_current = node_.synced() || situation_.controls;
-  const std::vector<std::uint32_t>& standing = node_.nodes().standing();
+  const std::vector<std::uint32_t>& seniority = node_.nodes().seniority();
   return {.session = node_.session(),
           .controls = node_.is<InCluster>() && is_current &&
                       controls_remotes(node_.replica(), node_.view()),
-          .is_dc = !standing.empty() && standing.front() == node_.self().id,
-          .standing = standing,
+          .is_dc = !seniority.empty() && seniority.front() == node_.self().id,
+          .seniority = seniority,
           .lost = node_.nodes().lost().size(),
           .configuration = node_.replica().configurations().digest()};
 }

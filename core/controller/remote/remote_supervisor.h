@@ -37,7 +37,7 @@ class RemoteSupervisor {
     std::string session{};  ///< empty: this node may hold no sessions
     bool controls = false;
     bool is_dc = false;
-    std::vector<std::uint32_t> standing{};
+    std::vector<std::uint32_t> seniority{};
     std::size_t lost = 0;
     std::string configuration{};
     bool operator==(const Situation&) const = default;

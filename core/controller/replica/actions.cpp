@@ -12,8 +12,8 @@
 namespace mainstay::controller {
 namespace {
 
-/// A probe leaves no pending entry: it would stand for a result that nobody has yet.
-bool leaves_pending_entry(const OrderedAction& action) {
+/// A probe leaves no pending entry, which would stand for a result that does not exist yet.
+bool leaves_pending_entry(const DispatchedAction& action) {
   const auto wanted = action.meta.find("record-pending");
   return !is_probe(action) && (wanted == action.meta.end() || wanted->second != "false");
 }
@@ -25,19 +25,19 @@ bool Actions::has_any_on(const std::string& node) const {
                              [&](const auto& entry) { return entry.second.node == node; });
 }
 
-void Actions::begin(const OrderedAction& action, WallTime sent) {
+void Actions::begin(const DispatchedAction& action, WallTime sent) {
   if (action.task.starts_with("reload") && cib_.supports(Feature::lasting_evidence)) {
     cib::keep_role(cib_.document(), action.node, action.resource);
   }
   evidence_.note_arrival(action);
-  OrderedAction& kept = in_flight_[action.key] = action;
+  DispatchedAction& kept = in_flight_[action.key] = action;
   if (!cib_.supports(Feature::full_history)) {
     kept.own_parameters.reset();
   }
   record_pending(action, sent);
 }
 
-void Actions::record_pending(const OrderedAction& action, WallTime sent) {
+void Actions::record_pending(const DispatchedAction& action, WallTime sent) {
   if (action.resource.empty() || action.task == "cancel" || !leaves_pending_entry(action)) {
     return;
   }
@@ -80,7 +80,7 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
 }
 
 void Actions::record_failure(const OperationResult& result, WallTime sent) {
-  const OrderedAction& action = result.action;
+  const DispatchedAction& action = result.action;
   const bool counted = action.interval > Duration{0} || action.task == "promote" ||
                        action.task == "demote" || action.task == "start" || action.task == "stop";
   if (!counted) {
@@ -113,7 +113,7 @@ void Actions::drop_all_on(const std::string& node) {
 /// The history may lack these actions, because of record-pending or a refresh.
 void Actions::abandon_all_on(const std::string& node) {
   std::erase_if(in_flight_, [&](const auto& entry) {
-    const OrderedAction& action = entry.second;
+    const DispatchedAction& action = entry.second;
     if (action.node != node) {
       return false;
     }
@@ -128,7 +128,7 @@ void Actions::abandon_all_on(const std::string& node) {
 /// the history lacks.
 void Actions::take_as_absent(const std::string& node) {
   std::erase_if(in_flight_, [&](const auto& entry) {
-    const OrderedAction& action = entry.second;
+    const DispatchedAction& action = entry.second;
     if (action.node != node || (action.task != "monitor" && action.task != "cancel")) {
       return false;
     }

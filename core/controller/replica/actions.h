@@ -12,7 +12,7 @@
 
 namespace mainstay::controller {
 
-using InFlight = std::map<std::string, OrderedAction>;
+using InFlight = std::map<std::string, DispatchedAction>;
 
 class Actions {
  public:
@@ -23,10 +23,10 @@ class Actions {
   bool has_any_on(const std::string& node) const;
 
   /// Puts the action in flight, and records it as pending.
-  void begin(const OrderedAction& action, WallTime sent);
+  void begin(const DispatchedAction& action, WallTime sent);
   /// These two are the halves of begin(), for actions that no node runs.
-  void add(const OrderedAction& action) { in_flight_[action.key] = action; }
-  void record_pending(const OrderedAction& action, WallTime sent);
+  void add(const DispatchedAction& action) { in_flight_[action.key] = action; }
+  void record_pending(const DispatchedAction& action, WallTime sent);
 
   /// Ends the action. False if the history does not get the result.
   bool end(const OperationResult& result, WallTime sent);

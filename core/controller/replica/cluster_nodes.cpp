@@ -50,12 +50,12 @@ bool ClusterNodes::stays_behind(const Member& member) const {
 // Joining and leaving
 
 void ClusterNodes::forget_cluster() {
-  standing_.clear();
+  seniority_.clear();
   members_.clear();
   lost_.clear();
   restarted_.clear();
   configured_.clear();
-  facts_ = {};
+  quorum_info_ = {};
 }
 
 void ClusterNodes::mark_online(std::uint32_t id, const Member& member) {
@@ -81,7 +81,7 @@ void ClusterNodes::add(std::uint32_t id, const Member& member, bool has_restarte
 
 void ClusterNodes::stand_alone(std::uint32_t id, const Member& self) {
   members_[id] = self;
-  standing_ = {id};
+  seniority_ = {id};
   mark_online(id, self);  // it may have left before
 }
 
@@ -94,7 +94,7 @@ const Member& ClusterNodes::set_leaving(std::uint32_t id) {
 std::optional<Member> ClusterNodes::remove(std::uint32_t id) {
   auto entry = members_.extract(id);
   restarted_.erase(id);
-  std::erase(standing_, id);
+  std::erase(seniority_, id);
   return entry ? std::optional(std::move(entry.mapped())) : std::nullopt;
 }
 
@@ -145,19 +145,19 @@ void ClusterNodes::miss(std::uint32_t id) {
   }
 }
 
-// Facts and the configuration
+// QuorumInfo and the configuration
 
-void ClusterNodes::set_facts(const Facts& facts) {
-  facts_ = facts;
-  configurations_.review(facts.ring);
-  cib_.document().set_attribute("have-quorum", facts.quorate ? "1" : "0");
-  cib_.document().set_attribute("dc-uuid", std::to_string(facts.dc));
+void ClusterNodes::set_quorum_info(const QuorumInfo& quorum_info) {
+  quorum_info_ = quorum_info;
+  configurations_.review(quorum_info.ring);
+  cib_.document().set_attribute("have-quorum", quorum_info.quorate ? "1" : "0");
+  cib_.document().set_attribute("dc-uuid", std::to_string(quorum_info.dc));
   // A host that was there before this cluster began and whose mainstayd is silent may run anything.
   // It is waited for only where fencing settles that in the end.
   if (!cib_.supports(Feature::fencing) || !cib::fences_the_unknown(cib_.document())) {
     return;
   }
-  for (const model::Node& host : facts.hosts) {
+  for (const model::Node& host : quorum_info.hosts) {
     const std::string name = cib::name_of_node(cib_.document(), host.id);
     if (!name.empty() && !members_.contains(host.id) && !known_.contains(host.id) &&
         !fenced_.contains(name)) {
@@ -168,7 +168,7 @@ void ClusterNodes::set_facts(const Facts& facts) {
 
 Status ClusterNodes::record_hosts(WallTime sent) {
   Status done = Done{};
-  for (const model::Node& node : facts_.configured) {
+  for (const model::Node& node : quorum_info_.configured) {
     // A node that enters the nodelist of a running cluster has never run anything in it.
     const bool is_added = !configured_.empty() && !configured_.contains(node.id) &&
                           !cib::lists_node(cib_.document(), node.name);
@@ -179,7 +179,7 @@ Status ClusterNodes::record_hosts(WallTime sent) {
     if (!listed) {
       done = std::move(listed);
     }
-    const bool present = lists_host(facts_.hosts, node.id);
+    const bool present = lists_host(quorum_info_.hosts, node.id);
     if (present) {
       known_.insert(node.id);
     }
@@ -190,7 +190,7 @@ Status ClusterNodes::record_hosts(WallTime sent) {
   }
   if (cib_.supports(Feature::clean_new_nodes)) {
     configured_.clear();
-    for (const model::Node& node : facts_.configured) {
+    for (const model::Node& node : quorum_info_.configured) {
       configured_.insert(node.id);
     }
   }
@@ -224,19 +224,21 @@ Status ClusterNodes::list_node(const model::Node& node, WallTime sent) {
                         .before = {}};
   Status done =
       cib_.document().apply({entry}, {.client = "mainstayd", .user = "", .node = ""}, sent);
-  configurations_.review(facts_.ring);
+  configurations_.review(quorum_info_.ring);
   return done ? std::move(done) : Status(within("cannot add node " + node.name, done.error()));
 }
 
-/// A removal can arrive before the Facts with the shorter nodelist. The node must not be listed
-/// again as unseen, which would have it fenced; if it is still in the nodelist, it counts as added.
+/// A removal can arrive before the QuorumInfo with the shorter nodelist. The node must not be
+/// listed again as unseen, which would have it fenced; if it is still in the nodelist, it counts as
+/// added.
 void ClusterNodes::review_status() {
   const std::set<std::uint32_t> were_down = down_;
   note_down_nodes();
   for (const std::uint32_t id : were_down) {
     if (cib_.supports(Feature::clean_new_nodes) && !down_.contains(id) &&
         cib::name_of_node(cib_.document(), id).empty()) {
-      std::erase_if(facts_.configured, [id](const model::Node& node) { return node.id == id; });
+      std::erase_if(quorum_info_.configured,
+                    [id](const model::Node& node) { return node.id == id; });
       configured_.erase(id);
     }
   }
@@ -245,9 +247,9 @@ void ClusterNodes::review_status() {
 /// A configuration from elsewhere may know none of our nodes, but without its nodes a cluster would
 /// stop everything.
 void ClusterNodes::review_configuration(WallTime sent) {
-  configurations_.review(facts_.ring);
-  for (const model::Node& node : facts_.configured) {
-    static_cast<void>(list_node(node, sent));  // the next Facts try again, and say why it fails
+  configurations_.review(quorum_info_.ring);
+  for (const model::Node& node : quorum_info_.configured) {
+    static_cast<void>(list_node(node, sent));  // The next QuorumInfo retries, and logs the error.
   }
 }
 
@@ -268,7 +270,7 @@ bool ClusterNodes::expel(const std::string& target, const std::string& session, 
     }
     member.leaving = true;
     member.session = is_cut_off ? kCutOffSession : kFencedSession;
-    std::erase(standing_, id);
+    std::erase(seniority_, id);
   }
   std::erase_if(lost_, [&](const auto& entry) { return entry.second.name == target; });
   return true;
@@ -280,7 +282,7 @@ void ClusterNodes::mark_fenced(const std::string& target) {
                               .crmd_online = false,
                               .join = "down",
                               .expected = "down"};
-  const bool is_there = std::ranges::count(facts_.hosts, target, &model::Node::name) > 0;
+  const bool is_there = std::ranges::count(quorum_info_.hosts, target, &model::Node::name) > 0;
   if (cib_.supports(Feature::safe_unfencing)) {
     fenced_.insert(target);
   }
@@ -314,7 +316,7 @@ void ClusterNodes::check(Invariants& invariants) const {
   std::size_t restarted = 0;
   for (const auto& [id, member] : members_) {
     const bool is_fenced = member.session == kFencedSession || member.session == kCutOffSession;
-    invariants.require(std::ranges::count(standing_, id) == (is_fenced ? 0 : 1),
+    invariants.require(std::ranges::count(seniority_, id) == (is_fenced ? 0 : 1),
                        "a member has one place in the order of seniority, unless it was fenced",
                        member.name);
     invariants.require(!lost_.contains(id), "a member is not lost", member.name);
@@ -323,7 +325,7 @@ void ClusterNodes::check(Invariants& invariants) const {
     seniors += is_fenced ? 0 : 1;
     restarted += restarted_.count(id);
   }
-  invariants.require(seniors == standing_.size(), "only members have seniority");
+  invariants.require(seniors == seniority_.size(), "only members have seniority");
   invariants.require(restarted == restarted_.size(), "only members count as restarted");
 }
 

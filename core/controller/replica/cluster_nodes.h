@@ -15,10 +15,10 @@
 
 namespace mainstay::controller {
 
-/// A member as the replica knows it.
+/// A member in the replica.
 struct Member {
   std::string name;
-  std::string session;  ///< changes when the member joins anew
+  std::string session;  ///< changes when the member joins again
   bool leaving = false;
   bool operator==(const Member&) const = default;
 };
@@ -29,7 +29,7 @@ class ClusterNodes {
       : cib_(cib), configurations_(configurations) {}
 
   /// The members by seniority, without those that were fenced and still run. The first is the DC.
-  const std::vector<std::uint32_t>& standing() const { return standing_; }
+  const std::vector<std::uint32_t>& seniority() const { return seniority_; }
   const std::map<std::uint32_t, Member>& members() const { return members_; }
   /// Members that are gone while their host is in the ring: what they ran is left alone until they
   /// are back or given up.
@@ -40,7 +40,7 @@ class ClusterNodes {
   const std::set<std::string>& fenced() const { return fenced_; }
   /// Whether the member replaced another mainstayd on the same boot when it joined.
   bool has_restarted(std::uint32_t member) const { return restarted_.contains(member); }
-  const Facts& facts() const { return facts_; }
+  const QuorumInfo& quorum_info() const { return quorum_info_; }
   /// One of members(), or null.
   const Member* find(const std::string& name) const;
   /// Whether that cluster node is a member or one of lost().
@@ -58,7 +58,7 @@ class ClusterNodes {
   void mark_online(std::uint32_t id, const Member& member);
   void add(std::uint32_t id, const Member& member, bool has_restarted);
   void stand_alone(std::uint32_t id, const Member& self);
-  void set_standing(std::vector<std::uint32_t> standing) { standing_ = std::move(standing); }
+  void set_seniority(std::vector<std::uint32_t> seniority) { seniority_ = std::move(seniority); }
   const Member& set_leaving(std::uint32_t id);
   /// None if it is not a member.
   std::optional<Member> remove(std::uint32_t id);
@@ -69,11 +69,11 @@ class ClusterNodes {
   /// See Replica::miss().
   void miss(std::uint32_t id);
 
-  // Facts and the configuration
+  // QuorumInfo and the configuration
 
-  void set_facts(const Facts& facts);
-  void forget_facts() { facts_ = {}; }
-  /// Writes the nodes of the facts into the CIB. Errors: one of them cannot be added.
+  void set_quorum_info(const QuorumInfo& quorum_info);
+  void forget_quorum_info() { quorum_info_ = {}; }
+  /// Writes the nodes of the QuorumInfo into the CIB. Errors: one of them cannot be added.
   Status record_hosts(WallTime sent);
   /// A client's edit may have changed the status.
   void review_status();
@@ -110,15 +110,15 @@ class ClusterNodes {
 
   ReplicatedCib& cib_;
   Configurations& configurations_;
-  std::vector<std::uint32_t> standing_;
+  std::vector<std::uint32_t> seniority_;
   std::map<std::uint32_t, Member> members_;
   std::map<std::uint32_t, Member> lost_;
   std::set<std::uint32_t> restarted_;
   std::set<std::uint32_t> known_;       ///< hosts that have a node_state
-  std::set<std::uint32_t> configured_;  ///< in the last Facts, whatever the view has become
+  std::set<std::uint32_t> configured_;  ///< in the last QuorumInfo, whatever the view has become
   std::set<std::uint32_t> down_;        ///< derived from the CIB, so that reading it wakes no CIB
   std::set<std::string> fenced_;
-  Facts facts_;
+  QuorumInfo quorum_info_;
 };
 
 bool lists_host(const std::vector<model::Node>& nodes, std::uint32_t id);

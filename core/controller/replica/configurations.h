@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a replica remembers of its recent configurations and changes.
+// A replica's record of its recent configurations and changes.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +29,7 @@ class Configurations {
   /// Whether one of the last kDoneChanges changes that had a key had this one.
   bool has_done(const std::string& once) const;
 
-  /// Call it when the configuration or Facts::ring may have changed.
+  /// Call it when the configuration or QuorumInfo::ring may have changed.
   void review(std::optional<std::uint64_t> confirmed_ring);
   void set_accepted(const cib::Accepted& accepted) { accepted_ = accepted; }
   void note_done(const std::string& once);

@@ -9,8 +9,8 @@ namespace mainstay::controller {
 namespace {
 
 /// An action on the connection's owner that no transition has requested.
-OrderedAction implied_action(const RemoteNode& node, const char* task) {
-  OrderedAction action = node.start;
+DispatchedAction implied_action(const RemoteNode& node, const char* task) {
+  DispatchedAction action = node.start;
   action.key = "0:0:0:" + std::string(36, '0');
   action.task = task;
   action.node = node.owner;
@@ -19,7 +19,7 @@ OrderedAction implied_action(const RemoteNode& node, const char* task) {
 
 }  // namespace
 
-OperationResult Connections::result_of(const OrderedAction& action, int rc) {
+OperationResult Connections::result_of(const DispatchedAction& action, int rc) {
   OperationResult result;
   result.action = action;
   result.call_id = static_cast<std::int64_t>(++calls_);
@@ -28,7 +28,7 @@ OperationResult Connections::result_of(const OrderedAction& action, int rc) {
   return result;
 }
 
-void Connections::complete(const OrderedAction& action, int rc, const std::string& reason) {
+void Connections::complete(const DispatchedAction& action, int rc, const std::string& reason) {
   results_.emplace_back(result_of(action, rc)).exit_reason = reason;
 }
 
@@ -38,7 +38,7 @@ void Connections::fail(const RemoteNode& node) {
   if (actions_.contains(node.start.key)) {
     complete(node.start, model::kOcfErrGeneric, reason);
   } else if (!node.owner.empty() && !node.monitor.key.empty()) {
-    OrderedAction monitor = node.monitor;
+    DispatchedAction monitor = node.monitor;
     monitor.node = node.owner;
     complete(monitor, model::kOcfErrGeneric, reason);
   }

@@ -21,7 +21,7 @@ class Connections {
   /// The time of the last message about remote nodes, for the records that no message causes.
   void set_time(WallTime sent) { time_ = sent; }
   /// Gives an action in flight its result.
-  void complete(const OrderedAction& action, int rc, const std::string& reason = {});
+  void complete(const DispatchedAction& action, int rc, const std::string& reason = {});
   /// Fails the start that is in flight, or else the recurring monitor.
   void fail(const RemoteNode& node);
   /// Erases the failures and the history of the connection.
@@ -38,7 +38,7 @@ class Connections {
   auto state() { return std::tie(calls_, time_); }
 
  private:
-  OperationResult result_of(const OrderedAction& action, int rc);
+  OperationResult result_of(const DispatchedAction& action, int rc);
 
   ReplicatedCib& cib_;
   Actions& actions_;

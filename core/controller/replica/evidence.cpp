@@ -36,7 +36,7 @@ void Evidence::mark_unprobed(const std::vector<cib::ActiveResource>& resources,
 }
 
 /// Clearing a failure also removes a failed probe, which may have been the only evidence.
-void Evidence::clear_history(const OrderedAction& action) {
+void Evidence::clear_history(const DispatchedAction& action) {
   const std::vector<cib::ActiveResource> active =
       cib::active_resources(cib_.document(), action.node, action.resource);
   if (forgets_history(action)) {
@@ -84,7 +84,7 @@ Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::st
 }
 
 /// A target that is not a member is either marked already, or was fenced.
-void Evidence::note_arrival(const OrderedAction& action) {
+void Evidence::note_arrival(const DispatchedAction& action) {
   if (action.task == "migrate_to" && cib_.supports(Feature::protected_history) &&
       !is_of_connection(action) && accepts_actions_(migration_target(action))) {
     cib::record_arrival(cib_.document(), record_of(action, cib_.level()));

@@ -27,9 +27,9 @@ class Evidence {
   /// For a node that may run the resources in its history, and those that it reports as `started`.
   void renew_history(const std::string& node, const std::vector<std::string>& started);
   /// Carries out an action of which only_changes_status() is true.
-  void clear_history(const OrderedAction& action);
+  void clear_history(const DispatchedAction& action);
   /// Marks the target of a live migration. Does nothing for other actions.
-  void note_arrival(const OrderedAction& action);
+  void note_arrival(const DispatchedAction& action);
   /// Applies a client's edit. The history of the nodes that are not `online` is the only evidence
   /// of what they run, so it stays. The resources of `present` nodes are marked for a probe.
   Status edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,

@@ -47,7 +47,7 @@ void FencingRecords::cancel_power_on(const std::string& target) {
   }
 }
 
-void FencingRecords::apply(const FenceAsked& requested) {
+void FencingRecords::apply(const FenceRequested& requested) {
   cib_.advance();
   if (requested.action == "off") {
     cancel_power_on(requested.target);

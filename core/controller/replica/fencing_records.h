@@ -23,12 +23,12 @@ class FencingRecords {
   const std::vector<fencing::PastFencing>& past() const { return past_; }
   /// One of running() or power_ons(), or null.
   const fencing::Fencing* by_id(const std::string& id) const;
-  /// Whether its target has joined anew since it began: then there is nobody to fence.
+  /// Whether its target has joined again since it began. The fencing is then needless.
   bool is_back(const fencing::Fencing& fencing) const;
   bool is_being_fenced(const std::string& name) const;
 
   /// See Replica.
-  void apply(const FenceAsked& requested);
+  void apply(const FenceRequested& requested);
   bool apply(const FenceStep& step);
   bool apply(const FenceStepEnded& ended);
   bool apply(const PowerOnEnded& ended, WallTime sent);

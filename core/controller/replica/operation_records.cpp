@@ -24,15 +24,15 @@ bool has_found_active(const OperationResult& result) {
          (is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted));
 }
 
-bool forgets_history(const OrderedAction& action) {
+bool forgets_history(const DispatchedAction& action) {
   return action.task == "lrm_delete" || action.task == "delete";
 }
 
-bool only_changes_status(const OrderedAction& action) {
+bool only_changes_status(const DispatchedAction& action) {
   return action.task == "clear_failcount" || forgets_history(action);
 }
 
-cib::OperationRecord record_of(const OrderedAction& action, int level) {
+cib::OperationRecord record_of(const DispatchedAction& action, int level) {
   cib::OperationRecord record;
   record.node = action.node;
   record.resource = action.resource;
@@ -49,7 +49,7 @@ cib::OperationRecord record_of(const OrderedAction& action, int level) {
   return record;
 }
 
-cib::OperationRecord pending_record(const OrderedAction& action, int level) {
+cib::OperationRecord pending_record(const DispatchedAction& action, int level) {
   cib::OperationRecord record = record_of(action, level);
   record.rc = model::kOcfUnknown;
   record.op_status = model::kOpPending;
@@ -57,7 +57,7 @@ cib::OperationRecord pending_record(const OrderedAction& action, int level) {
   return record;
 }
 
-bool is_unrecorded(const cib::Document& document, const OrderedAction& action) {
+bool is_unrecorded(const cib::Document& document, const DispatchedAction& action) {
   return changes_state(action.task) && !is_of_connection(action) &&
          !cib::is_recorded(document, action.node, action.resource, action.key);
 }

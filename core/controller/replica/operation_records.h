@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What ordered actions and their results mean for the operation history. Pure.
+// Converts dispatched actions and their results into records of the operation history. Pure.
 #pragma once
 
 #include "core/cib/history.h"
@@ -7,7 +7,7 @@
 
 namespace mainstay::controller {
 
-/// Whether this outcome is what `expected_rc` asked for (degraded counts as running).
+/// Whether this outcome matches `expected_rc`. Degraded counts as running.
 bool is_expected(const OperationResult& result, int expected_rc);
 /// The same for the exit code in the key of its action.
 bool is_expected(const OperationResult& result);
@@ -15,14 +15,14 @@ bool is_expected(const OperationResult& result);
 bool has_found_active(const OperationResult& result);
 
 /// Whether all that an ordered action does is to forget what is recorded of its resource.
-bool forgets_history(const OrderedAction& action);
+bool forgets_history(const DispatchedAction& action);
 /// Whether applying an ordered action to the replica completes it, so that no node runs it.
-bool only_changes_status(const OrderedAction& action);
+bool only_changes_status(const DispatchedAction& action);
 /// The history entry of an action at that protocol level, without a result.
-cib::OperationRecord record_of(const OrderedAction& action, int level);
+cib::OperationRecord record_of(const DispatchedAction& action, int level);
 /// The history entry of an action in flight, at that protocol level.
-cib::OperationRecord pending_record(const OrderedAction& action, int level = kLevel);
+cib::OperationRecord pending_record(const DispatchedAction& action, int level = kLevel);
 /// Whether an action in flight may change the state of its resource, and has no history entry.
-bool is_unrecorded(const cib::Document& document, const OrderedAction& action);
+bool is_unrecorded(const cib::Document& document, const DispatchedAction& action);
 
 }  // namespace mainstay::controller

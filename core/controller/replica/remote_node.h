@@ -46,13 +46,13 @@ struct RemoteNode {
   std::map<std::string, LinkFault> faults{};  ///< of this round, by member
   std::string reason{};                       ///< of the last fault
 
-  std::string owner{};      ///< the member on which the connection resource is started
-  OrderedAction start{};    ///< the connection's last start, which has its parameters
-  OrderedAction monitor{};  ///< the connection's recurring monitor, if it has one
-  std::string stop{};       ///< the key of a stop that waits for the node
-  std::string container{};  ///< of a guest node
-  std::string host{};       ///< the node that runs the container
-  bool is_replica = false;  ///< of a bundle
+  std::string owner{};         ///< the member on which the connection resource is started
+  DispatchedAction start{};    ///< the connection's last start, which has its parameters
+  DispatchedAction monitor{};  ///< the connection's recurring monitor, if it has one
+  std::string stop{};          ///< the key of a stop that waits for the node
+  std::string container{};     ///< of a guest node
+  std::string host{};          ///< the node that runs the container
+  bool is_replica = false;     ///< of a bundle
 
   std::string boot{};  ///< this and the next three: see Welcome
   std::string life{};
@@ -60,7 +60,7 @@ struct RemoteNode {
   std::string history{};
   std::uint64_t applied = 0;  ///< the number of the last report
 
-  /// What may run on the node. This outlasts its states.
+  /// Whether resources may run on the node. This outlasts its states.
   enum class Resources : std::uint8_t {
     possible,
     none,        ///< it is known to run nothing, and has had no session since

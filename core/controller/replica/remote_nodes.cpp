@@ -40,7 +40,7 @@ bool RemoteNodes::is_remote(const std::string& name) const {
   return all_.contains(name) ||
          (cib_.supports(Feature::remote_nodes) &&
           cib::find_definition(definitions_, name) != nullptr && !parts_.nodes.is_present(name) &&
-          std::ranges::none_of(parts_.nodes.facts().configured, has_name));
+          std::ranges::none_of(parts_.nodes.quorum_info().configured, has_name));
 }
 
 bool RemoteNodes::is_guest(const std::string& name) const {
@@ -267,7 +267,7 @@ void RemoteNodes::clear(const std::string& name) {
 
 // Actions and guests
 
-void RemoteNodes::follow(const OrderedAction& action) {
+void RemoteNodes::follow(const DispatchedAction& action) {
   if (action.task == "start") {
     end_guest(action.resource);  // Nothing of an earlier instance of a container remains.
   }
@@ -280,7 +280,7 @@ void RemoteNodes::follow(const OperationResult& result) {
   follow_container(result);
 }
 
-void RemoteNodes::note_arrival(const OrderedAction& action) {
+void RemoteNodes::note_arrival(const DispatchedAction& action) {
   const auto target = all_.find(migration_target(action));
   if (target != all_.end() && target->second.is_active() && !is_of_connection(action) &&
       cib_.supports(Feature::lasting_evidence)) {
@@ -303,7 +303,7 @@ void RemoteNodes::follow_survivor(const OperationResult& result) {
 }
 
 void RemoteNodes::follow_container(const OperationResult& result) {
-  const OrderedAction& action = result.action;
+  const DispatchedAction& action = result.action;
   const auto guest = guests_.find(action.resource);
   if (guest == guests_.end()) {
     return;
@@ -432,7 +432,7 @@ void RemoteNodes::reconfigure(bool are_new_ones_clean) {
 // Connection resources
 
 /// An action that is not put in flight was planned for an earlier state. The DC then plans again.
-void RemoteNodes::run_connection(const OrderedAction& action, WallTime sent) {
+void RemoteNodes::run_connection(const DispatchedAction& action, WallTime sent) {
   connections_.set_time(sent);
   changed_.insert(action.resource);
   if (action.task == "start" || action.task == "migrate_from") {
@@ -458,7 +458,7 @@ void RemoteNodes::run_connection(const OrderedAction& action, WallTime sent) {
                         is_probe(action) && !is_owner ? model::kOcfNotRunning : model::kOcfOk);
 }
 
-void RemoteNodes::start_connection(const OrderedAction& action, WallTime sent) {
+void RemoteNodes::start_connection(const DispatchedAction& action, WallTime sent) {
   const std::string& name = action.resource;
   if (!is_remote(name)) {
     parts_.actions.add(action);
@@ -508,7 +508,7 @@ void RemoteNodes::stop_connection_if_due(const std::string& name) {
   RemoteNode& node = found->second;
   const bool is_connected = node.is<Connected>();
   if (is_connected ? parts_.actions.has_any_on(name)
-                   : parts_.nodes.facts().quorate && node.container.empty()) {
+                   : parts_.nodes.quorum_info().quorate && node.container.empty()) {
     return;
   }
   connections_.complete(parts_.actions.in_flight().at(std::exchange(node.stop, {})), model::kOcfOk);

@@ -57,9 +57,9 @@ class RemoteNodes {
 
   // Actions
   /// For an action of a connection resource.
-  void run_connection(const OrderedAction& action, WallTime sent);
+  void run_connection(const DispatchedAction& action, WallTime sent);
   /// For any other action, before it is put in flight.
-  void follow(const OrderedAction& action);
+  void follow(const DispatchedAction& action);
   /// For a result that the history has recorded.
   void follow(const OperationResult& result);
   /// An action on that node has ended.
@@ -98,8 +98,8 @@ class RemoteNodes {
   bool drop_actions(const std::string& name);
   void renew_history(const std::string& name, const Welcome& welcome);
   void clear(const std::string& name);
-  void start_connection(const OrderedAction& action, WallTime sent);
-  void note_arrival(const OrderedAction& action);
+  void start_connection(const DispatchedAction& action, WallTime sent);
+  void note_arrival(const DispatchedAction& action);
   void follow_survivor(const OperationResult& result);
   void follow_container(const OperationResult& result);
   void relocate_guest(const std::string& container);

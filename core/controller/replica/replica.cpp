@@ -25,18 +25,18 @@ void Replica::forget_cluster() {
 }
 
 void Replica::stand_alone(std::uint32_t id, const Member& self,
-                          const std::vector<OrderedAction>& running) {
+                          const std::vector<DispatchedAction>& running) {
   forget_cluster();
-  for (const OrderedAction& action : running) {
+  for (const DispatchedAction& action : running) {
     parts_->actions.add(action);
   }
   parts_->nodes.stand_alone(id, self);
   parts_->cib.advance();
 }
 
-/// The members have changed, so the DC must send new facts and a new report.
-void Replica::await_facts() {
-  parts_->nodes.forget_facts();
+/// The members have changed, so the DC must send a new QuorumInfo and a new report.
+void Replica::await_quorum_info() {
+  parts_->nodes.forget_quorum_info();
   parts_->report = {};
   parts_->cib.advance();
 }
@@ -65,12 +65,13 @@ void Replica::depart(const std::vector<std::uint32_t>& gone) {
       cib::set_transient_attribute(parts_->cib.document(), member->name, "shutdown", std::nullopt);
     }
     if (stays_behind) {
-      parts_->nodes.take_as_lost(id, *member);  // the next Facts tell whether its host is there
+      // The next QuorumInfo shows whether it is a corosync member.
+      parts_->nodes.take_as_lost(id, *member);
     } else {
       take_as_gone(id, *member);
     }
   }
-  await_facts();
+  await_quorum_info();
 }
 
 /// The scheduler leaves a node in maintenance alone: what runs there stays, nothing new begins.
@@ -167,11 +168,11 @@ void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord*
 }
 
 void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
-                    const std::vector<std::uint32_t>& standing, int level,
+                    const std::vector<std::uint32_t>& seniority, int level,
                     const cib::Accepted& accepted,
                     const std::map<std::uint32_t, RestartRecord>& restarts,
                     const std::map<std::uint32_t, std::vector<std::string>>& started) {
-  const bool is_new_cluster = nodes().standing().empty();
+  const bool is_new_cluster = nodes().seniority().empty();
   if (is_new_cluster || !controller::supports(level, Feature::remote_nodes)) {
     parts_->remotes.forget_all();
   }
@@ -195,8 +196,8 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
     }
   }
   parts_->remotes.restore_connections();
-  parts_->nodes.set_standing(standing);
-  await_facts();
+  parts_->nodes.set_seniority(seniority);
+  await_quorum_info();
 }
 
 void Replica::miss(const std::vector<std::uint32_t>& silent) {
@@ -220,9 +221,9 @@ void Replica::apply_leaving(std::uint32_t from) {
   parts_->cib.advance();
 }
 
-Status Replica::apply(const Facts& facts, WallTime sent) {
-  parts_->nodes.set_facts(facts);
-  judge_lost(facts.hosts);
+Status Replica::apply(const QuorumInfo& quorum_info, WallTime sent) {
+  parts_->nodes.set_quorum_info(quorum_info);
+  judge_lost(quorum_info.hosts);
   Status done = parts_->nodes.record_hosts(sent);
   parts_->cib.advance();
   return done;
@@ -295,7 +296,7 @@ bool Replica::apply(const NodeAttribute& update) {
 // Actions
 
 void Replica::apply(const RunActions& run, WallTime sent) {
-  for (const OrderedAction& action : run.actions) {
+  for (const DispatchedAction& action : run.actions) {
     if (only_changes_status(action)) {
       parts_->evidence.clear_history(action);
       continue;
@@ -360,9 +361,9 @@ Connection Replica::apply(const RemoteConnected& connected, const std::string& f
                                                     : parts_->remotes.apply(connected, from, sent);
 }
 
-// Fencing. A node counts as switched off in one place only: where a success is applied.
+// Fencing. A node is treated as fenced in one place only: where a success is applied.
 
-void Replica::apply(const FenceAsked& requested) {
+void Replica::apply(const FenceRequested& requested) {
   parts_->remotes.mark_changed(requested.target);
   parts_->fencings.apply(requested);
 }

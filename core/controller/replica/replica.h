@@ -26,7 +26,7 @@ class Replica {
       : parts_(std::make_unique<Parts>(std::move(document), accepted)) {}
 
   const cib::Document& document() const { return parts_->cib.document(); }
-  /// What every member understands; new forms and new results begin with it (see kLevel).
+  /// The protocol level that all members support (see kLevel).
   int level() const { return parts_->cib.level(); }
   bool supports(Feature feature) const { return parts_->cib.supports(feature); }
   /// Grows with everything that a plan may depend on.
@@ -44,19 +44,20 @@ class Replica {
   void forget_cluster();
   /// This node alone, with what is known about what runs on it. The `running` actions stay in
   /// flight, so that its stops are ordered after them.
-  void stand_alone(std::uint32_t id, const Member& self, const std::vector<OrderedAction>& running);
+  void stand_alone(std::uint32_t id, const Member& self,
+                   const std::vector<DispatchedAction>& running);
   /// Members that are gone from the view.
   void depart(const std::vector<std::uint32_t>& gone);
-  /// Members that start anew: nothing that was known about what runs there holds. From here on all
-  /// understand `level`. A joiner in `restarts` keeps its transient attributes. The resources that
-  /// a joiner may run, by its history or by `started`, are marked for a probe.
+  /// Members that begin a session. Their operation history is void. From here on, all members
+  /// support `level`. A joiner in `restarts` keeps its transient attributes. The resources that a
+  /// joiner may run, by its history or by `started`, are marked for a probe.
   void admit(const std::map<std::uint32_t, Member>& joiners,
-             const std::vector<std::uint32_t>& standing, int level, const cib::Accepted& accepted,
+             const std::vector<std::uint32_t>& seniority, int level, const cib::Accepted& accepted,
              const std::map<std::uint32_t, RestartRecord>& restarts = {},
              const std::map<std::uint32_t, std::vector<std::string>>& started = {});
 
-  /// Members of the view that say nothing. Who was in the cluster before may still run what it ran
-  /// then: it counts as lost. From level 2 on.
+  /// Members of the view that send nothing. A former cluster member may still run its resources, so
+  /// it is treated as lost. From level 2 on.
   void miss(const std::vector<std::uint32_t>& silent);
   /// See RemoteNodes::learn_of_idle().
   void learn_of_idle_remotes(const std::map<std::string, std::string>& nodes) {
@@ -69,8 +70,8 @@ class Replica {
 
   Status apply(const EditCib& edit, WallTime sent);
   Status apply(const SwapCib& swap, WallTime sent);
-  /// Records what is to be run by members; actions that are no node's work (clear_failcount,
-  /// lrm_delete) are done by this and not in flight afterwards.
+  /// Records the actions that members must run. It completes those that need no executor
+  /// (clear_failcount, lrm_delete) itself.
   void apply(const RunActions& run, WallTime sent);
   void apply(const OperationResult& result, WallTime sent);
   void apply(const OperationCancelled& cancelled);
@@ -81,11 +82,11 @@ class Replica {
   std::vector<NodeAttribute> take_dampened(const WriteDampened& write) {
     return parts_->attributes.take_dampened(write);
   }
-  void apply(const FenceAsked& requested);
+  void apply(const FenceRequested& requested);
   /// False, here and below: its sender did not know what has happened meanwhile, and it is void.
   bool apply(const FenceStep& step) { return parts_->fencings.apply(step); }
   bool apply(const FenceStepEnded& ended) { return parts_->fencings.apply(ended); }
-  /// A success is where the node counts as switched off, and not before.
+  /// The node is treated as fenced from the success on, and not before.
   bool apply(const FenceEnded& ended, WallTime sent);
   void apply(const ForgetPast& forget) { parts_->fencings.apply(forget); }
   /// False: there is no such record in FencingRecords::power_ons().
@@ -97,7 +98,7 @@ class Replica {
   void apply_shutdown(std::uint32_t from, WallTime sent);
   void apply_leaving(std::uint32_t from);
   void apply(const GiveUp& given_up);
-  Status apply(const Facts& facts, WallTime sent);
+  Status apply(const QuorumInfo& quorum_info, WallTime sent);
   void apply(const PlanReport& report) { parts_->report = report; }
 
   /// `from`, here and below: the name of the sender.
@@ -158,7 +159,7 @@ class Replica {
   void judge_lost(const std::vector<model::Node>& hosts);
   void take_as_gone(std::uint32_t id, const Member& member);
   void take_as_fenced(const std::string& target, const std::string& session);
-  void await_facts();
+  void await_quorum_info();
   void follow_configuration(WallTime sent, bool are_new_remotes_clean);
 
   std::unique_ptr<Parts> parts_;

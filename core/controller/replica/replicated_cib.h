@@ -26,7 +26,7 @@ class ReplicatedCib {
     return supports(feature) && !controller::supports(level, feature);
   }
   void set_level(int level) { level_ = level; }
-  /// What shows, at this level, that a resource may be active.
+  /// The evidence, at this level, that a resource may be active.
   cib::Evidence evidence() const {
     return supports(Feature::lasting_evidence) ? cib::Evidence::all_operations
                                                : cib::Evidence::last_action;

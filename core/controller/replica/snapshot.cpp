@@ -125,10 +125,10 @@ void Configurations::code(Codec& codec) {
 }
 
 void ClusterNodes::code(Codec& codec) {
-  codec("standing", standing_);
+  codec("standing", seniority_);
   code_members(codec.member("members"), members_);
   codec("known", known_);
-  codec("facts", facts_);
+  codec("facts", quorum_info_);
   if (cib_.supports(Feature::lost_daemon_grace)) {
     code_members(codec.member("lost"), lost_);
   }
@@ -175,7 +175,7 @@ void FencingRecords::code(Codec& codec) {
 }
 
 void Actions::code(Codec& codec) {
-  code_values(codec.member("in_flight"), in_flight_, &OrderedAction::key);
+  code_values(codec.member("in_flight"), in_flight_, &DispatchedAction::key);
 }
 
 void RemoteNodes::code(Codec& codec) {

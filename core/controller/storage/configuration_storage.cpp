@@ -21,8 +21,8 @@ ConfigurationStorage::Copy ConfigurationStorage::current() const {
 
 /// Nothing is written while it is open whose state is the cluster's, and whether that has quorum.
 void ConfigurationStorage::store() {
-  if (!node_.is<InCluster>() || !node_.synced() || node_.nodes().facts().dc == 0 || writing_ ||
-      current() == on_disk_) {
+  if (!node_.is<InCluster>() || !node_.synced() || node_.nodes().quorum_info().dc == 0 ||
+      writing_ || current() == on_disk_) {
     return;
   }
   const auto& [version, copy, session] =

@@ -64,7 +64,7 @@ class ConfigurationStorage {
   std::string not_stored_;  ///< why the last attempt failed
   Disks disks_;
   bool is_watching_ = false;          ///< Timer::store_watch is armed
-  cib::Version watched_version_;      ///< what members should have stored when it fires
+  cib::Version watched_version_;      ///< the version that members should have stored by then
   std::vector<std::string> lagging_;  ///< members that were late when it last fired
 };
 

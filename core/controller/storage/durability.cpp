@@ -54,7 +54,7 @@ Disks::Copy Disks::copy_on(std::uint32_t member, const cib::Version& version, st
   const auto& [success, failure] = found->second;
   // A copy with an older note could lose a round against a change that was never acknowledged.
   const bool note_is_current =
-      !success.ring || *success.ring >= replica.nodes().facts().ring.value_or(0);
+      !success.ring || *success.ring >= replica.nodes().quorum_info().ring.value_or(0);
   if (covers(success.version, version) && note_is_current) {
     return Copy::stored;
   }
@@ -72,20 +72,20 @@ Durability Disks::assess(const cib::Version& version, std::uint32_t self, const 
   if (!view.quorate) {
     return {State::at_risk, "this partition has no quorum"};
   }
-  const Facts& facts = replica.nodes().facts();
-  if (facts.dc == 0 || facts.ring.value_or(view.ring_seq) != view.ring_seq) {
+  const QuorumInfo& quorum_info = replica.nodes().quorum_info();
+  if (quorum_info.dc == 0 || quorum_info.ring.value_or(view.ring_seq) != view.ring_seq) {
     return {State::pending, "the DC has not confirmed the new membership"};
   }
   NodeIds holders;
   std::map<Copy, std::vector<std::string>> names;
-  for (const std::uint32_t member : replica.nodes().standing()) {
+  for (const std::uint32_t member : replica.nodes().seniority()) {
     const Copy copy = copy_on(member, version, self, replica);
     names[copy].push_back(replica.nodes().members().at(member).name);
     if (copy == Copy::stored) {
       holders.insert(member);
     }
   }
-  const bool confirmed = facts.ring || !replica.supports(Feature::store_reports);
+  const bool confirmed = quorum_info.ring || !replica.supports(Feature::store_reports);
   if (confirmed && reaches_every_quorum(view, holders, replica.nodes().down())) {
     return {State::durable};
   }
@@ -102,7 +102,7 @@ Durability Disks::assess(const cib::Version& version, std::uint32_t self, const 
 std::vector<std::string> Disks::lagging(const cib::Version& version, std::uint32_t self,
                                         const Replica& replica) const {
   std::vector<std::string> names;
-  for (const std::uint32_t member : replica.nodes().standing()) {
+  for (const std::uint32_t member : replica.nodes().seniority()) {
     if (copy_on(member, version, self, replica) == Copy::pending) {
       names.push_back(replica.nodes().members().at(member).name);
     }

@@ -5,7 +5,7 @@
 
 namespace mainstay::controller {
 
-void LiveMigrations::note_action(const OrderedAction& action) {
+void LiveMigrations::note_action(const DispatchedAction& action) {
   if (is_of_connection(action)) {
     return;
   }
@@ -22,7 +22,7 @@ void LiveMigrations::note_action(const OrderedAction& action) {
 
 /// The plan orders the target's actions after the end of the migration. Only a probe that was
 /// already in flight can end before it.
-void LiveMigrations::note_end(const OrderedAction& ended) {
+void LiveMigrations::note_end(const DispatchedAction& ended) {
   const auto is_migration = [&](const auto& entry) {
     return entry.second.task == "migrate_to" && entry.second.resource == ended.resource;
   };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What this node knows of live migrations beside the replica. It survives a loss of the cluster's
+// This node's record of live migrations outside the replica. It survives a loss of the cluster's
 // state, in the restart record and in offers.
 #pragma once
 
@@ -20,10 +20,10 @@ class LiveMigrations {
   const std::set<std::string>& arriving() const { return arriving_; }
 
   /// For an action that is in flight.
-  void note_action(const OrderedAction& action);
+  void note_action(const DispatchedAction& action);
   /// For an action whose result the replica has applied.
-  void note_end(const OrderedAction& ended);
-  /// The executor knows the state of the resource now.
+  void note_end(const DispatchedAction& ended);
+  /// The executor now has the state of the resource.
   void note_settled_here(const std::string& resource);
   void learn(const Migrations& migrations) { all_.insert(migrations.begin(), migrations.end()); }
   void restore(const RestartRecord& record);

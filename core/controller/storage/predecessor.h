@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the previous daemon of this boot has left, until this one has joined. A daemon that connects
-// to corosync again is its own predecessor. An agent may set its promotion score only once, so a
-// lost score is lost for good.
+// The state that the previous daemon of this boot has left, until this one has joined. A daemon
+// that connects to corosync again is its own predecessor. An agent may set its promotion score only
+// once, so a lost score never returns.
 #pragma once
 
 #include <map>

@@ -10,8 +10,8 @@
 
 namespace mainstay::controller {
 
-/// Thousands of failures at once must not each write all fail counts. A crash may then lose the
-/// counts of the last second.
+/// Thousands of simultaneous failures must not each write all fail counts. A crash may then lose
+/// the counts of the last second.
 void RestartRecorder::may_differ_after_failure() {
   constexpr std::size_t kManyAttributes = 200;
   if (!saved_ || saved_->attributes.size() < kManyAttributes) {

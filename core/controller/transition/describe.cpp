@@ -43,7 +43,7 @@ std::string describe(const model::GraphAction& action) {
   return describe(action.task, action.resource, action.node, action.interval);
 }
 
-std::string describe(const OrderedAction& action) {
+std::string describe(const DispatchedAction& action) {
   return describe(action.task, action.resource, action.node, action.interval);
 }
 

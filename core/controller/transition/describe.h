@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What actions do, and their names in messages.
+// The kinds of actions, and their names in messages.
 #pragma once
 
 #include <string>
@@ -19,6 +19,6 @@ std::string failed_fencing_text(const std::string& node, const std::string& reas
 
 /// "start VIP on node1", for people.
 std::string describe(const model::GraphAction& action);
-std::string describe(const OrderedAction& action);
+std::string describe(const DispatchedAction& action);
 
 }  // namespace mainstay::controller

@@ -31,7 +31,7 @@ void hold_successors(Transition& transition, const cib::Document& document,
   }
   resources = cib::undefined_resources(document, std::move(resources));
   for (const auto& entry : in_flight) {
-    const OrderedAction& running = entry.second;
+    const DispatchedAction& running = entry.second;
     const auto is_successor = [&](const model::GraphAction& action) {
       return action.resource != running.resource && action.agent == running.agent &&
              (is_probe(action) || is_activation(action.task)) &&
@@ -48,7 +48,7 @@ void hold_successors(Transition& transition, const cib::Document& document,
 /// demotion is pending. The two nodes could take turns at demoting it without end.
 void hold_repeated_demotions(Transition& transition, const InFlight& in_flight) {
   for (const auto& entry : in_flight) {
-    const OrderedAction& running = entry.second;
+    const DispatchedAction& running = entry.second;
     const auto is_same = [&](const model::GraphAction& action) {
       return action.task == "demote" && action.resource == running.resource;
     };

@@ -21,7 +21,7 @@ namespace {
 
 enum class Assume { never_there, running, started, stopped, unpromoted, promoted };
 
-/// The action whose success says so.
+/// The action whose success implies that state.
 const char* task_of(Assume what) {
   switch (what) {
     case Assume::never_there:
@@ -40,7 +40,7 @@ const char* task_of(Assume what) {
 }
 
 /// Of a start, stop, demotion or promotion.
-Assume result_of(const OrderedAction& action) {
+Assume result_of(const DispatchedAction& action) {
   if (action.task == "start") {
     return Assume::started;
   }
@@ -50,9 +50,9 @@ Assume result_of(const OrderedAction& action) {
   return action.task == "demote" ? Assume::unpromoted : Assume::promoted;
 }
 
-/// A pending operation says nothing about the resource's state in Pacemaker's history, or too much;
-/// this says it.
-void assume(cib::Document& document, const OrderedAction& pending, Assume what) {
+/// In Pacemaker's history, a pending operation implies either no state or a wrong one. This records
+/// the state explicitly.
+void assume(cib::Document& document, const DispatchedAction& pending, Assume what) {
   const bool before = what == Assume::never_there || what == Assume::running;
   cib::OperationRecord record;
   record.node = pending.node;
@@ -67,10 +67,10 @@ void assume(cib::Document& document, const OrderedAction& pending, Assume what) 
   cib::record_operation(document, record);
 }
 
-/// Such an action begins when what had failed before is dealt with. The history tells so when it
-/// has ended; until then its pending entry stands in the place of the stop that did it. Pacemaker
-/// never looks at that: it plans when nothing is in flight.
-bool follows_recovery(const OrderedAction& action) {
+/// Such an action begins after the recovery from an earlier failure. The history shows that only
+/// when the action has ended, because its pending entry replaces the stop of the recovery.
+/// Pacemaker never sees that state: it runs the scheduler only when nothing is in flight.
+bool follows_recovery(const DispatchedAction& action) {
   return is_activation(action.task);
 }
 

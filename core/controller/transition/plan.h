@@ -38,10 +38,10 @@ using Explainer = Reasons (*)(const model::ClusterState&, const scheduler::Place
 /// core/scheduler. With `explain`, each run replaces `*reasons`, which must outlive the planner.
 Planner real_planner(Explainer explain = nullptr, Reasons* reasons = nullptr);
 
-/// A start, stop, promotion or demotion in flight is wanted still (then the graph asks for it, and
-/// what follows it waits) or it is not; in the second case the plan starts from its success,
-/// because it cannot be taken back. Nothing is done on the `lost` nodes. The transition has the
-/// additional orderings of the *_order.h files.
+/// A start, stop, promotion or demotion in flight may still be required. The graph then contains
+/// it, and its successors wait. Otherwise the plan starts from its success, because it cannot be
+/// undone. No action runs on the `lost` nodes. The transition has the additional orderings of the
+/// *_order.h files.
 Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
                              const InFlight& in_flight, const std::set<std::string>& lost,
                              const Fencings& fencings, LocalTime now,

@@ -15,17 +15,17 @@
 namespace mainstay::controller {
 namespace {
 
-/// A sentence that names thousands is read by nobody and told to everybody.
+/// The sentence is sent to all members, and thousands of names would be unreadable.
 constexpr std::size_t kNamedDependents = 20;
 
-bool is_same_notification(const model::GraphAction& wanted, const OrderedAction& running) {
+bool is_same_notification(const model::GraphAction& wanted, const DispatchedAction& running) {
   return std::ranges::all_of(std::array{"notify_type", "notify_operation"}, [&](const char* name) {
     return wanted.meta.contains(name) && running.meta.contains(name) &&
            wanted.meta.at(name) == running.meta.at(name);
   });
 }
 
-bool same_work(const model::GraphAction& wanted, const OrderedAction& running) {
+bool same_work(const model::GraphAction& wanted, const DispatchedAction& running) {
   return (running.task != "notify" || is_same_notification(wanted, running)) &&
          wanted.kind != model::ActionKind::pseudo && wanted.task == running.task &&
          wanted.resource == running.resource && wanted.node == running.node &&
@@ -38,7 +38,7 @@ using IndicesByResource = std::unordered_multimap<std::string_view, std::size_t>
 
 /// The first action of the graph that `running` can stand for. A live migration has none if the
 /// graph probes its target, because that probe could miss the resource that is arriving.
-std::optional<std::size_t> counterpart_of(const OrderedAction& running,
+std::optional<std::size_t> counterpart_of(const DispatchedAction& running,
                                           const model::TransitionGraph& graph,
                                           const IndicesByResource& of_resource,
                                           const std::vector<bool>& comes_later) {
@@ -59,7 +59,7 @@ std::optional<std::size_t> counterpart_of(const OrderedAction& running,
 }
 
 /// The graph can contain a live migration although it has replaced it by a stop and a start.
-std::vector<std::size_t> stops_after(const OrderedAction& running,
+std::vector<std::size_t> stops_after(const DispatchedAction& running,
                                      const model::TransitionGraph& graph,
                                      const IndicesByResource& of_resource) {
   std::vector<std::size_t> stops;
@@ -103,7 +103,8 @@ bool opens_connection(const model::GraphAction& action) {
 
 }  // namespace
 
-Room::Room(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight)
+ActionBudget::ActionBudget(std::size_t batch_limit, std::size_t node_limit,
+                           const InFlight& in_flight)
     : all_(batch_limit), node_limit_(node_limit) {
   for (const auto& [key, action] : in_flight) {
     if (!is_of_connection(action)) {  // Unreachable remote nodes must not delay other recovery.
@@ -113,12 +114,12 @@ Room::Room(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_f
   }
 }
 
-bool Room::on(const std::string& node) const {
+bool ActionBudget::on(const std::string& node) const {
   const auto used = used_.find(node);
   return any() && (used == used_.end() || used->second < node_limit_);
 }
 
-void Room::take(const std::string& node) {
+void ActionBudget::take(const std::string& node) {
   --all_;
   ++used_[node];
 }
@@ -440,7 +441,7 @@ void Transition::adopt(const InFlight& in_flight) {
   }
 }
 
-/// What is about to happen was announced before it began.
+/// The notifications before an action were sent before it began.
 void Transition::pass_old_news() {
   std::set<std::pair<std::string, std::string>> to_come;
   for (std::size_t index = 0; index < steps_.size(); ++index) {
@@ -530,17 +531,17 @@ void Transition::release(std::vector<std::size_t> free) {
   }
 }
 
-std::optional<std::size_t> Transition::next_ready(const Room& room) const {
+std::optional<std::size_t> Transition::next_ready(const ActionBudget& budget) const {
   std::optional<std::pair<int, std::size_t>> best;
   for (const auto& [node, waiting] : ready_) {
-    if ((!best || *waiting.begin() < *best) && room.on(node)) {
+    if ((!best || *waiting.begin() < *best) && budget.on(node)) {
       best = *waiting.begin();
     }
   }
   return best ? std::optional(best->second) : std::nullopt;
 }
 
-std::optional<std::size_t> Transition::next_of(Only only, const Room& room) const {
+std::optional<std::size_t> Transition::next_of(Only only, const ActionBudget& budget) const {
   const auto fits = [&](const auto& entry) {
     const model::GraphAction& action = graph_.actions[entry.second];
     if (only == Only::probes) {
@@ -556,7 +557,7 @@ std::optional<std::size_t> Transition::next_of(Only only, const Room& room) cons
   };
   for (const auto& [node, waiting] : ready_) {
     const auto found =
-        room.on(node) ? std::find_if(waiting.begin(), waiting.end(), fits) : waiting.end();
+        budget.on(node) ? std::find_if(waiting.begin(), waiting.end(), fits) : waiting.end();
     if (found != waiting.end()) {
       return found->second;
     }
@@ -617,7 +618,7 @@ void Transition::finish(const std::string& key, bool success) {
 
 bool Transition::finish(const OperationResult& result) {
   const model::GraphAction* wanted = action_of(result.action.key);
-  // What a notification answers has no meaning: it is told to those that have died, too.
+  // The result of a notification is ignored, because failed instances are also notified.
   const bool success = wanted != nullptr &&
                        (result.action.task == "notify" || is_expected(result, wanted->expected_rc));
   finish(result.action.key, success);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Walks one transition graph: what is done, in flight, ready. What was in flight before the graph
-// was made is taken as given: the graph's own action if it asks for the same, else something that
-// only its resource has to wait for. An event costs what depends on it, not the size of the graph.
-// Pure.
+// Walks one transition graph, and tracks which actions are done, in flight and ready. An action
+// that was in flight before the graph was made counts as the graph's own if the graph has the same
+// one. Otherwise only its resource waits for it. The cost of an event depends on its dependents,
+// not on the size of the graph. Pure.
 #pragma once
 
 #include <functional>
@@ -20,9 +20,9 @@
 namespace mainstay::controller {
 
 /// How many more actions may be in flight: in all, and per node.
-class Room {
+class ActionBudget {
  public:
-  Room(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight);
+  ActionBudget(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight);
   bool any() const { return all_ > 0; }
   bool on(const std::string& node) const;
   void take(const std::string& node);
@@ -33,13 +33,13 @@ class Room {
   std::map<std::string, std::size_t> used_;
 };
 
-/// What can be done about nodes that must be fenced.
+/// Whether nodes that must be fenced can be.
 struct Fencings {
   struct Running {
     std::string id;
     std::string action;
   };
-  bool possible = false;                      ///< every member knows how
+  bool possible = false;                      ///< All members support fencing.
   std::map<std::string, Running> running;     ///< by target
   std::map<std::string, std::string> failed;  ///< why, by target: not tried again for now
   std::map<std::string, std::string> not_unfenced = {};  ///< why a node must stay cut off
@@ -48,7 +48,7 @@ struct Fencings {
 class Transition {
  public:
   Transition() = default;
-  /// Nobody can be told to do anything on the `lost` nodes.
+  /// No action can be sent to the `lost` nodes.
   Transition(model::TransitionGraph graph, const InFlight& in_flight,
              std::set<std::string> lost = {}, Fencings fencings = {});
 
@@ -65,21 +65,22 @@ class Transition {
     no_starts,  ///< nothing that starts or promotes a resource
     probes,
   };
-  /// Hands out actions that may start now, the most urgent first, as long as `room` has place for
+  /// Hands out actions that may start now, the most urgent first, as long as `budget` has room for
   /// them; what is given counts as in flight under the key that `name` gives.
   template <class Name>
-  std::vector<Dispatch> take_ready(Room room, Name name, Only only = Only::everything) {
+  std::vector<Dispatch> take_ready(ActionBudget budget, Name name, Only only = Only::everything) {
     std::vector<Dispatch> taken;
-    while (const auto index = only == Only::everything ? next_ready(room) : next_of(only, room)) {
+    while (const auto index =
+               only == Only::everything ? next_ready(budget) : next_of(only, budget)) {
       const model::GraphAction& action = graph_.actions[*index];
-      room.take(action.node);
+      budget.take(action.node);
       taken.push_back({&action, name(action)});
       begin(*index, taken.back().key);
     }
     return taken;
   }
 
-  /// The action that an operation in flight stands for; null if the graph does not want it.
+  /// The action that an operation in flight stands for. Null if the graph does not have it.
   const model::GraphAction* action_of(const std::string& key) const;
   /// Ends it. Failed actions hold back whatever waits for them.
   void finish(const std::string& key, bool success);
@@ -117,17 +118,18 @@ class Transition {
   /// For a graph that is about to be replaced. Drops the ready actions of these resources, and all
   /// ready promotions and shutdowns. Returns whether there were any.
   bool withhold(const std::set<std::string>& resources);
-  /// In flight before and asked for by nobody in this graph.
+  /// The actions that were in flight before and are not in this graph.
   const std::set<std::string>& unwanted() const { return unwanted_; }
   bool has_ready() const { return !ready_.empty(); }
-  bool has_ready_probe() const { return next_of(Only::probes, Room(1, 1, {})).has_value(); }
+  bool has_ready_probe() const { return next_of(Only::probes, ActionBudget(1, 1, {})).has_value(); }
   /// Whether a probe on that node is in flight or ready to start.
   bool is_probing(const std::string& node) const;
   /// Nothing is in flight and nothing can start any more.
   bool ended() const;
   /// Whether an action other than a notification was ever handed out or adopted.
   bool moved() const { return moved_; }
-  /// What will never run, one sentence per cause with what waits for it.
+  /// The actions that will never run: one sentence for each cause, with the actions that wait for
+  /// it.
   const std::vector<std::string>& blocked() const { return blocked_; }
   void report_blocked(std::string sentence) { blocked_.push_back(std::move(sentence)); }
 
@@ -157,8 +159,8 @@ class Transition {
   std::set<std::size_t> prerequisites_of(std::vector<std::size_t> indices);
   void unready(std::size_t index);
   std::string why_not_fenced(const model::GraphAction& action) const;
-  std::optional<std::size_t> next_ready(const Room& room) const;
-  std::optional<std::size_t> next_of(Only only, const Room& room) const;
+  std::optional<std::size_t> next_ready(const ActionBudget& budget) const;
+  std::optional<std::size_t> next_of(Only only, const ActionBudget& budget) const;
   void begin(std::size_t index, const std::string& key);
   std::vector<std::size_t> steps_behind_loops() const;
   std::vector<std::size_t> dependents_of(std::size_t index) const;

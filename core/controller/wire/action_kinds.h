@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Classifies an OrderedAction or a model::GraphAction.
+// Classifies an DispatchedAction or a model::GraphAction.
 #pragma once
 
 #include <string>

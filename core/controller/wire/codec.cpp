@@ -14,7 +14,7 @@ void fields(Codec& codec, cib::Accepted& accepted) {
   codec.list(accepted.ring, accepted.version.admin_epoch, accepted.version.epoch);
 }
 
-void fields(Codec& codec, OrderedAction& action) {
+void fields(Codec& codec, DispatchedAction& action) {
   codec("key", action.key);
   codec("node", action.node);
   codec("resource", action.resource);
@@ -30,12 +30,12 @@ void fields(Codec& codec, OrderedAction& action) {
   codec.optional("own", action.own_parameters);
 }
 
-void fields(Codec& codec, Facts& facts) {
-  codec("dc", facts.dc);
-  codec("quorate", facts.quorate);
-  codec("hosts", facts.hosts);
-  codec("configured", facts.configured);
-  codec.optional("ring", facts.ring);
+void fields(Codec& codec, QuorumInfo& quorum_info) {
+  codec("dc", quorum_info.dc);
+  codec("quorate", quorum_info.quorate);
+  codec("hosts", quorum_info.hosts);
+  codec("configured", quorum_info.configured);
+  codec.optional("ring", quorum_info.ring);
 }
 
 void fields(Codec& codec, PlanReport& report) {

@@ -14,8 +14,8 @@ namespace mainstay::controller {
 
 void fields(Codec& codec, model::Node& node);
 void fields(Codec& codec, cib::Accepted& accepted);
-void fields(Codec& codec, OrderedAction& action);
-void fields(Codec& codec, Facts& facts);
+void fields(Codec& codec, DispatchedAction& action);
+void fields(Codec& codec, QuorumInfo& quorum_info);
 void fields(Codec& codec, PlanReport& report);
 void fields(Codec& codec, fencing::Attempt& attempt);
 void fields(Codec& codec, fencing::Timing& timing);

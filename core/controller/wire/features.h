@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What members of different releases understand. A cluster uses the lowest protocol level of its
-// members (Replica::level()). A new message, a new field that matters, and any change to what all
-// replicas compute are a Feature. The first one after a release raises kLevel.
+// The protocol features of each release. A cluster uses the lowest protocol level of its members
+// (Replica::level()). A new message, a new field that matters, and any change to what all replicas
+// compute are a Feature. The first one after a release raises kLevel.
 #pragma once
 
 namespace mainstay::controller {
@@ -14,11 +14,11 @@ enum class Feature {
   distinct_names,     ///< joiners with the same name get different names
   closable_rounds,    ///< a join round can end without silent members
 
-  full_history,        ///< operations and cleared failures are recorded as Pacemaker records them
-  store_reports,       ///< members report what is on their disks, and note what was accepted
-  view_bound_facts,    ///< Facts about another view are ignored
-  fencing,             ///< lost and unknown nodes are fenced
-  idempotent_changes,  ///< a change that is repeated with the same key is applied once
+  full_history,   ///< operations and cleared failures are recorded as Pacemaker records them
+  store_reports,  ///< members report what is on their disks, and note what was accepted
+  view_bound_quorum_info,  ///< a QuorumInfo about another view is ignored
+  fencing,                 ///< lost and unknown nodes are fenced
+  idempotent_changes,      ///< a change that is repeated with the same key is applied once
 
   store_failures,     ///< members report failed writes
   seamless_restart,   ///< a node keeps its transient attributes when its mainstayd restarts
@@ -26,7 +26,7 @@ enum class Feature {
   protected_history,  ///< a client cannot erase what is active on an offline node
   clean_new_nodes,    ///< a node that is added to a running cluster is cleanly down
   safe_unfencing,     ///< a fenced node is unfenced only after it has shown that it runs nothing
-  heartbeats,         ///< members send an Echo regularly, and use the DC's clock for timestamps
+  heartbeats,         ///< members send a Barrier regularly, and use the DC's clock for timestamps
   deferred_power_on,  ///< a reboot succeeds when the target is off; it is switched on afterwards
   operator_fencing,   ///< an operator's request has its own times, and may be for any host
   remote_nodes,       ///< remote nodes, guest nodes and bundles run
@@ -45,7 +45,7 @@ constexpr int level_of(Feature feature) {
       return 1;
     case Feature::full_history:
     case Feature::store_reports:
-    case Feature::view_bound_facts:
+    case Feature::view_bound_quorum_info:
     case Feature::fencing:
     case Feature::idempotent_changes:
       return 2;

@@ -41,12 +41,12 @@ struct Resume {
 };
 /// An action whose key is in Welcome::actions is not run again.
 struct Run {
-  OrderedAction action{};
+  DispatchedAction action{};
 };
 struct Acknowledge {
   std::uint64_t number = 0;
 };
-/// What the cluster has recorded (cib::RecordedOperations). Answered by Started.
+/// The operations that the cluster has recorded (cib::RecordedOperations). The reply is Started.
 struct Align {
   std::vector<std::string> recurring{};
   std::vector<std::string> failed{};

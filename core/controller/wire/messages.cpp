@@ -31,7 +31,7 @@ static void fields(Codec& codec, Offer& offer) {
   codec("view", offer.view);
   codec("name", offer.name);
   codec("session", offer.session);
-  codec("standing", offer.standing);
+  codec("standing", offer.seniority);
   codec("quorate", offer.quorate);
   codec("version", offer.version);
   codec("digest", offer.state_digest);
@@ -147,11 +147,11 @@ static void fields(Codec& codec, Stored& stored) {
   codec.optional("error", Bytes{stored.error}, !stored.error.empty());
 }
 
-static void fields(Codec& codec, Echo& echo) {
-  codec.added("number", echo.number);
+static void fields(Codec& codec, Barrier& barrier) {
+  codec.added("number", barrier.number);
 }
 
-static void fields(Codec& codec, FenceAsked& asked) {
+static void fields(Codec& codec, FenceRequested& asked) {
   codec("id", asked.id);
   codec("target", asked.target);
   codec("action", asked.action);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What controllers say to each other through the cluster's total order, and its wire form (CBOR).
+// The messages that controllers exchange in the cluster's total order, and their wire form (CBOR).
 #pragma once
 
 #include <cstdint>
@@ -30,14 +30,14 @@ namespace mainstay::controller {
 /// The frame of every message; another one is refused with a reason, so it stays as it is.
 inline constexpr int kWireVersion = 5;
 
-/// What a member knows, sent when a view brings somebody new. `ballot` orders rounds: a higher one
+/// A member's state, sent when a view has a new member. `ballot` orders rounds: a higher one
 /// replaces a lower one, equal ones belong together. `view` names the view it was made in.
 struct Offer {
   std::uint64_t ballot = 0;
   std::uint64_t view = 0;
   std::string name;
-  std::string session;  ///< the session of this member if it joins with somebody else's state
-  std::vector<std::uint32_t> standing;  ///< empty: not part of a running cluster
+  std::string session;  ///< the session of this member if it adopts another member's state
+  std::vector<std::uint32_t> seniority;  ///< empty: not part of a running cluster
   bool quorate = false;  ///< its partition was confirmed (InCluster) before this view
   cib::Version version;
   std::uint64_t state_digest = 0;  ///< equal digests: equal replicas
@@ -67,7 +67,7 @@ struct Snapshot {
 };
 
 struct EditCib {
-  std::uint64_t request = 0;  ///< of the sender's client; 0: nobody waits
+  std::uint64_t request = 0;  ///< of the sender's client; 0 if no client waits
   cib::Change change;
   cib::Origin origin;
   std::string once = {};  ///< of changes with one such key the first alone counts. From level 2 on
@@ -78,8 +78,8 @@ struct SwapCib {
   cib::Origin origin;
 };
 
-/// One action that a node is told to do. `key` is Pacemaker's transition key and unique.
-struct OrderedAction {
+/// One action for a node to run. `key` is Pacemaker's transition key, and is unique.
+struct DispatchedAction {
   std::string key;
   std::string node;
   std::string resource;
@@ -92,25 +92,26 @@ struct OrderedAction {
   /// Names of those that only the operation has. From level 2 on.
   std::optional<std::vector<std::string>> own_parameters = {};
   model::Values meta;
-  bool operator==(const OrderedAction&) const = default;
+  bool operator==(const DispatchedAction&) const = default;
 };
 struct RunActions {
-  std::vector<OrderedAction> actions;
+  std::vector<DispatchedAction> actions;
   /// By key: why a role is withdrawn. Only logs use it, and earlier releases ignore it.
   std::map<std::string, std::string> reasons = {};
 };
 
 /// The end of an ordered action, or a changed result of a recurring one. `action.node` ran it.
 struct OperationResult {
-  OrderedAction action;
+  DispatchedAction action;
   std::int64_t call_id = 0;
   int rc = 0;
   model::OperationStatus status = model::OperationStatus::done;
   std::string exit_reason;
   Duration took{0};
   Duration queued{0};
-  bool watched = false;                             ///< recurring: its agent tells of changes, too
-  std::optional<model::ParameterKinds> kinds = {};  ///< from level 2 on, if the agent tells
+  /// For a recurring action: its agent also reports changes.
+  bool watched = false;
+  std::optional<model::ParameterKinds> kinds = {};  ///< from level 2 on, if the agent reports them
 };
 /// A recurring operation was ended as ordered.
 struct OperationCancelled {
@@ -131,7 +132,7 @@ struct NodeAttribute {
   std::string node;
   std::string name;
   std::optional<std::string> value;
-  std::uint64_t request = 0;  ///< of the sender's client that wants it; 0: the node's own agents do
+  std::uint64_t request = 0;  ///< of the sender's client; 0 for an update by an agent
   bool is_private = false;
   /// Feature::shared_dampening: the value is held until no node has changed the attribute for this
   /// long.
@@ -156,7 +157,7 @@ struct Returned {
   bool survived = false;
 };
 
-/// The sender wants to leave in order: its resources are to be stopped first.
+/// The sender requests a graceful shutdown, so its resources must stop first.
 struct ShutdownNode {};
 /// The sender's last word: it has nothing left to do.
 struct Leaving {};
@@ -172,15 +173,15 @@ struct Stored {
   std::string error = {};  ///< Feature::store_failures: the write failed for this reason
 };
 
-/// Back at its sender it says: all that was ordered before is known here. Nobody else needs to
-/// understand it.
-struct Echo {
-  std::uint64_t number = 0;  ///< grows with each Echo of the sender
+/// When it returns to its sender, all earlier messages have been delivered there. Other members can
+/// ignore it.
+struct Barrier {
+  std::uint64_t number = 0;  ///< grows with each Barrier of the sender
 };
 
-/// A node is to be fenced, or unfenced ("on"). What is under way for that node goes on, and does
-/// more where more is wanted now. This and the next four: from level 2 on.
-struct FenceAsked {
+/// Requests fencing or unfencing ("on"). An operation in progress for that node continues, and is
+/// extended if this request needs more. This and the next four: from level 2 on.
+struct FenceRequested {
   std::string id;
   std::string target;
   std::string action;
@@ -201,27 +202,27 @@ struct FenceStepEnded {
   std::string reason;
   bool declined = false;  ///< as Attempt's
 };
-/// A fencing is over; or, without an id, somebody says that the node is off.
+/// A fencing operation has ended. Without an ID, an administrator confirms that the node is off.
 struct FenceEnded {
   std::string id;
   fencing::PastFencing result;  ///< without its time
 };
-/// A client of the sender wants no more to be known of a node's past fencings; empty: of all.
+/// Clears the fencing history of a node for a client of the sender. An empty name means all nodes.
 struct ForgetPast {
   std::uint64_t request = 0;
   std::string target;
 };
 
-/// What the DC knows from its view; replicas take it from here and not from their own views, whose
-/// quorum may change at another place of the order.
-struct Facts {
+/// The DC's view. Replicas use it instead of their own views, whose quorum may change at another
+/// place in the order.
+struct QuorumInfo {
   std::uint32_t dc = 0;
   bool quorate = false;
   std::vector<model::Node> hosts;
   std::vector<model::Node> configured;
   /// The ring's number, if this partition is confirmed (InCluster). From level 2 on.
   std::optional<std::uint64_t> ring = {};
-  bool operator==(const Facts&) const = default;
+  bool operator==(const QuorumInfo&) const = default;
 };
 
 /// How the DC's last plan stands. `position`: the replica's position that it had seen.
@@ -234,12 +235,12 @@ struct PlanReport {
 
 using Message =
     std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult, OperationCancelled,
-                 OperationLost, NodeAttribute, ShutdownNode, Leaving, Facts, PlanReport, GiveUp,
-                 Stored, EndRound, Echo, FenceAsked, FenceStep, FenceStepEnded, FenceEnded,
-                 ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
+                 OperationLost, NodeAttribute, ShutdownNode, Leaving, QuorumInfo, PlanReport,
+                 GiveUp, Stored, EndRound, Barrier, FenceRequested, FenceStep, FenceStepEnded,
+                 FenceEnded, ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
                  RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport>;
 
-/// `session` is the sender's; messages of another session than the replica knows are void.
+/// `session` is the sender's. A message is void if the replica has another session for its sender.
 struct Envelope {
   std::string session;
   WallTime sent;

@@ -25,7 +25,7 @@ inline constexpr std::uint64_t kMore = 1U << kBits;
 template <class Value, class Visitor>
 void visit_fields(Value& value, Visitor& visit) {
   using Type = std::remove_const_t<Value>;
-  if constexpr (std::is_same_v<Type, OrderedAction>) {
+  if constexpr (std::is_same_v<Type, DispatchedAction>) {
     auto& [key, node, resource, task, agent, interval, timeout, on_fail, parameters, own, meta] =
         value;
     auto& [standard, provider, type] = agent;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a mainstayd leaves for its successor on the same boot. The status section is not stored, so
-// a restart would otherwise lose this when no other member keeps it.
+// The record that a mainstayd leaves for its successor on the same boot. The status section is not
+// stored, so a restart would otherwise lose this when no other member keeps it.
 #pragma once
 
 #include <cstdint>

@@ -10,7 +10,7 @@
 namespace mainstay::executor::host {
 namespace {
 
-constexpr std::size_t kLongestLine = 4096;
+constexpr std::size_t kMaxLine = 4096;
 /// Replacing a value such as the "5" of token_timeout would only garble the output.
 constexpr std::size_t kShortestSecret = 4;
 
@@ -31,12 +31,12 @@ ActionLog::ActionLog(const RunFrame& action, agent::LogSeverity kept)
 std::string ActionLog::without_secrets(std::string text) const {
   const std::string_view stars = kHiddenSecret;
   for (const std::string& secret : secrets_) {
-    for (std::size_t at = text.find(secret); at < kLongestLine;
+    for (std::size_t at = text.find(secret); at < kMaxLine;
          at = text.find(secret, at + stars.size())) {
       text.replace(at, secret.size(), stars);
     }
   }
-  text.resize(std::min(text.size(), kLongestLine));
+  text.resize(std::min(text.size(), kMaxLine));
   return text;
 }
 

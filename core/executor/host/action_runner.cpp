@@ -56,7 +56,7 @@ executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result) {
   } else {
     frame.exit_code = static_cast<std::int32_t>(result.code);
   }
-  // A plugin's answer is data of a stranger.
+  // A plugin's result is untrusted data.
   if (frame.exit_code < 0 || frame.exit_code > 255) {
     frame.reason = "the agent returned " + std::to_string(frame.exit_code) +
                    ", which is not a valid OCF exit code";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a host does with a run frame: by a plugin or by a script.
+// Runs the action of a run frame with a plugin or a script.
 #pragma once
 
 #include <filesystem>
@@ -31,7 +31,7 @@ struct ActionLink {
   std::function<void()> on_killed = [] {};
 };
 
-/// Threading: run() is called from many threads, never for one resource twice at once.
+/// Threading: run() is called from many threads, but never concurrently for one resource.
 class ActionRunner {
  public:
   virtual ~ActionRunner() = default;
@@ -42,8 +42,8 @@ class ActionRunner {
 /// One agent object per resource, from its first action until it is stopped.
 class NativeRunner final : public ActionRunner {
  public:
-  /// `changed` takes a resource of which a watch has told something; from any thread.
-  /// `attributes` takes what actions set of the node's attributes; from any thread.
+  /// `changed` receives a resource for which a watch has reported a change. `attributes` receives
+  /// the node attributes that actions set. Both are called from any thread.
   NativeRunner(PluginLibrary library, std::string state_directory, Watches::Tell changed,
                agent::AttributeSink attributes);
   executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
@@ -73,8 +73,8 @@ class ShellRunner final : public ActionRunner {
  private:
   using Description = std::shared_ptr<const agent::AgentInfo>;
 
-  /// What the script at `path` says of itself by `read`, once until it changes; null if it says
-  /// nothing in time.
+  /// The metadata of the script at `path`, from `read`, cached until the script changes. Null if
+  /// the script does not print it in time.
   Description description_of(const std::string& path,
                              const std::function<Result<agent::AgentInfo>()>& read);
   ocf::ShellOutcome fence(const agent::AgentCall& call, const std::function<void(int)>& on_group,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// mainstay-agent-host: runs the actions of one plugin, or of all scripts, for mainstayd; and tells
-// what agents there are.
+// mainstay-agent-host: runs the actions of one plugin, or of all scripts, for mainstayd. It also
+// lists the agents.
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -61,13 +61,13 @@ void prepare_to_serve(const Options& options) {
   speak(options.protocol);
   leave_no_core();
   log_without_waiting();  // a journal that stands still fails no monitor
-  // What agents start must not hold our socket open.
+  // The children of agents must not hold the socket open.
   ::fcntl(options.fd, F_SETFD, FD_CLOEXEC);
   // Agents keep pid files there and count on its being there; emptying it at boot is tmpfiles' job.
   std::error_code ignored;
   std::filesystem::create_directories(options.state_directory, ignored);
   std::signal(SIGPIPE, SIG_IGN);
-  // A terminal's Ctrl-C is for the daemon: it closes our socket when it wants us to end.
+  // A terminal's Ctrl-C is for the daemon, which closes the socket to end this process.
   std::signal(SIGINT, SIG_IGN);
 }
 
@@ -95,7 +95,7 @@ int serve_plugin(const Options& options) {
   if (library->table().leaves_processes == 0 || library->table().capabilities != nullptr) {
     refuse_privileges();
   }
-  // What it leaves behind is a service (a FUSE daemon), which the limits of a host would break.
+  // Such a plugin leaves a service running (a FUSE daemon), which these limits would break.
   if (library->table().leaves_processes == 0) {
     limit_process();
   }
@@ -150,7 +150,7 @@ int serve_scripts(const Options& options) {
   serve(socket, exclusive);
 }
 
-int complain(const Error& error) {
+int print_error(const Error& error) {
   std::cerr << "mainstay-agent-host: " << error.context << '\n';
   return error.code == make_error_code(Errc::not_found) ? model::kOcfErrInstalled
                                                         : model::kOcfErrGeneric;
@@ -161,7 +161,7 @@ int print_catalog(const Places& places, const std::string& agent) {
   const Result<Inventory> inventory =
       name ? inventory_for(places, *name) : take_inventory(places, false);
   if (!inventory) {
-    return complain(inventory.error());
+    return print_error(inventory.error());
   }
   std::cout << render_catalog(*inventory) << '\n';
   return 0;
@@ -170,18 +170,18 @@ int print_catalog(const Places& places, const std::string& agent) {
 int print_list(const Places& places) {
   const Result<AgentNames> listed = list_agents(places);
   if (!listed) {
-    return complain(listed.error());
+    return print_error(listed.error());
   }
   for (const std::string& name : listed->names) {
     std::cout << name << '\n';
   }
-  return listed->failure.empty() ? 0 : complain(fail(Errc::unavailable, listed->failure));
+  return listed->failure.empty() ? 0 : print_error(fail(Errc::unavailable, listed->failure));
 }
 
 int print_description(const Places& places, const Options& options) {
   const Result<agent::AgentInfo> info = describe_agent(places, options.describe, options.script);
   if (!info) {
-    return complain(info.error());
+    return print_error(info.error());
   }
   std::cout << agent::metadata_xml(*info);
   return 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the cluster's history must know of an agent's parameters, from the agent's description.
+// The kinds of an agent's parameters, from its metadata, for the operation history.
 #pragma once
 
 #include <string_view>
@@ -14,7 +14,7 @@ namespace mainstay::executor::host {
 /// agent needs one for each change. Names that agents use for secrets are taken for such. Pure.
 model::ParameterKinds parameter_kinds(const agent::AgentInfo& info);
 
-/// Whether an action's result is compared with later parameters, and so is to tell of them.
+/// Whether an action's result is compared with later parameters, and so must report their kinds.
 bool shows_parameters(std::string_view standard, std::string_view action);
 
 }  // namespace mainstay::executor::host

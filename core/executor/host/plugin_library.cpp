@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The only file that knows Boost.DLL.
+// The only file that uses Boost.DLL.
 #define BOOST_DLL_USE_STD_FS
 #include "core/executor/host/plugin_library.h"
 

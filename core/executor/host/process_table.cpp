@@ -120,14 +120,14 @@ void signal_process(const ProcessId& id, int signal) {
 
 void await_exit(const ProcessId& process, std::chrono::steady_clock::time_point limit) {
   // Without a descriptor, poll() is a short pause.
-  constexpr Duration kLongestWait{50};
+  constexpr Duration kMaxWait{50};
   const UniqueFd descriptor = open_process(process);
   if (!descriptor && !find_process(process)) {
     return;
   }
   const auto left = std::chrono::ceil<Duration>(limit - std::chrono::steady_clock::now());
   pollfd exit{descriptor.get(), POLLIN, 0};
-  ::poll(&exit, 1, static_cast<int>(std::clamp(left, Duration{0}, kLongestWait).count()));
+  ::poll(&exit, 1, static_cast<int>(std::clamp(left, Duration{0}, kMaxWait).count()));
 }
 
 }  // namespace mainstay::executor::host

@@ -15,7 +15,7 @@
 
 namespace mainstay::executor::host {
 
-/// Threading: any thread; run() is never called twice at once for one resource.
+/// Threading: any thread, but run() is never called concurrently for one resource.
 class ScriptServices {
  public:
   struct Places {

@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view kElsewhere = "lrm://";
 constexpr std::size_t kMaxSecret = 4'096;
 
-/// A device that fences runs under another name than its resource's, which its meta attributes say.
+/// A fence action runs under another name than its resource. A meta attribute names the resource.
 std::string owner_of(const executor::RunFrame& frame) {
   const auto device = frame.meta.find("fence_device");
   return device == frame.meta.end() || frame.standard != "stonith"

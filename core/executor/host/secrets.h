@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Parameters that the configuration does not tell: "lrm://" stands for a file on each node that
-// only root reads, as Pacemaker's cibsecret writes it.
+// Parameters that are not in the configuration: "lrm://" stands for a file on each node that only
+// root reads, as Pacemaker's cibsecret writes it.
 #pragma once
 
 #include <string>

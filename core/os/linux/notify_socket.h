@@ -14,7 +14,7 @@ class NotifySocket final : public ServiceManager {
   /// Reads NOTIFY_SOCKET, WATCHDOG_USEC and WATCHDOG_PID.
   NotifySocket();
 
-  /// What the socket does not accept is sent again with the next assignments.
+  /// Assignments that the socket does not accept are sent again with the next ones.
   void notify(const std::string& assignments) override;
   bool is_systemd() const override { return is_systemd_; }
   std::optional<std::chrono::microseconds> timeout() const override { return timeout_; }

@@ -17,7 +17,7 @@ namespace {
 constexpr std::array<std::string_view, 6> kUnspoken = {
     "rsc-instance", "with-rsc-instance", "first-instance", "then-instance", "ordering", "lifetime"};
 
-/// What the constraint has that no command takes; "" if there is none.
+/// The part of the constraint that no command accepts. Empty if there is none.
 std::string unspoken_part(const pugi::xml_node& constraint) {
   const auto is_unspoken = [](std::string_view name) {
     return !name.empty() && std::find(kUnspoken.begin(), kUnspoken.end(), name) != kUnspoken.end();

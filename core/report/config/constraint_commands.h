@@ -9,7 +9,8 @@
 
 namespace mainstay::report {
 
-/// For a shell. `tag`: only those constraints ("rsc_order"). What no command can say is a comment.
+/// For a shell. `tag` selects one kind of constraint ("rsc_order"). A constraint that no command
+/// can express becomes a comment.
 std::string constraint_commands_text(const cib::Document& cib, std::string_view tag = {});
 
 }  // namespace mainstay::report

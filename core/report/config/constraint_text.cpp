@@ -53,7 +53,7 @@ std::string subject_text(const pugi::xml_node& constraint) {
              : formatted("Resource: {}", constraint.attribute("rsc").value());
 }
 
-/// What stands under one heading, and the constraints there.
+/// The constraints under each heading.
 using Headings = std::map<std::string, std::vector<pugi::xml_node>>;
 
 /// Under a resource each line names a node, under a node a resource.

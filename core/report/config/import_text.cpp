@@ -26,7 +26,7 @@ void add_new(Strings& sentences, const Strings& more) {
   }
 }
 
-/// Each thing once, however many resources say it.
+/// Each warning appears once, even if several resources cause it.
 Strings doubts_about_options(const cib::Document& cib) {
   Strings doubts;
   cib.root().child("configuration").find_node([&](const pugi::xml_node& node) {

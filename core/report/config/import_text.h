@@ -12,10 +12,10 @@ namespace mainstay::report {
 
 struct ImportFindings {
   Strings differences;  ///< sentences about what has no effect here, or another one
-  Strings obstacles;    ///< what would not run on
+  Strings obstacles;    ///< the parts that would stop working
 };
 
-/// What Pacemaker was given outside the CIB on one host.
+/// Pacemaker's settings outside the CIB on one host.
 struct PacemakerHost {
   Strings drop_ins;      ///< paths of the files that change pacemaker.service
   std::string settings;  ///< the text of /etc/default/pacemaker

@@ -107,7 +107,7 @@ bool leads_back(const Branch& branch, const Branch& next) {
   return false;
 }
 
-/// Level by level, so that each thing is told where it is nearest to the root.
+/// Level by level, so that each element appears where it is nearest to the root.
 void grow(const cib::Document& cib, Branch& root) {
   std::set<decltype(root.key())> grown;
   std::deque<Branch*> open{&root};

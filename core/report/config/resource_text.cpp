@@ -153,8 +153,7 @@ std::string element_text(const pugi::xml_node& element, const WatchingNodes& wat
   return text;
 }
 
-/// "[show] [ID] [[node=]NODE]": the resource and the node.
-/// "  node1: 3" for each resource that is asked for; `full`: "    monitor 10000ms: 3" below it.
+/// Adds "  node1: 3" for each requested resource. With `full`, "    monitor 10000ms: 3" follows it.
 void add_failures(const model::NodeState& node, const cib_edit::Failures& which, bool full,
                   std::map<std::string, std::string>& lines) {
   const auto text_of = [](long count) {
@@ -180,7 +179,7 @@ void add_failures(const model::NodeState& node, const cib_edit::Failures& which,
 
 }  // namespace
 
-Result<std::string> resource_config_text(const cib::Document& cib, const Words& ids) {
+Result<std::string> resource_config_text(const cib::Document& cib, const Strings& ids) {
   const WatchingNodes watching = watching_nodes(cib);
   std::unordered_map<std::string_view, pugi::xml_node> by_id;
   cib_edit::section(cib, "resources").find_node([&](const pugi::xml_node& node) {
@@ -207,8 +206,8 @@ Result<std::string> resource_config_text(const cib::Document& cib, const Words& 
   return text;
 }
 
-Words top_level_ids(const cib::Document& cib) {
-  Words ids;
+Strings top_level_ids(const cib::Document& cib) {
+  Strings ids;
   for (const pugi::xml_node resource : cib_edit::section(cib, "resources").children()) {
     if (cib_edit::is_resource(resource) && !cib_edit::is_device(resource)) {
       ids.push_back(cib_edit::id_of(resource));
@@ -289,7 +288,7 @@ std::string defaults_text(const cib_edit::Snapshot& at, const std::string& tag, 
   return text.empty() ? "No defaults set\n" : text;
 }
 
-std::string latency_text(const std::vector<model::MonitorTimes>& times, const Words& resources) {
+std::string latency_text(const std::vector<model::MonitorTimes>& times, const Strings& resources) {
   std::string text;
   for (const model::MonitorTimes& one : times) {
     const std::string base = one.resource.substr(0, one.resource.find(':'));

@@ -12,10 +12,10 @@
 namespace mainstay::report {
 
 /// The named resources, or all. Errors: a name that does not exist.
-Result<std::string> resource_config_text(const cib::Document& cib, const Words& ids);
+Result<std::string> resource_config_text(const cib::Document& cib, const Strings& ids);
 
 /// Of what stands alone, without fencing devices.
-Words top_level_ids(const cib::Document& cib);
+Strings top_level_ids(const cib::Document& cib);
 
 /// Each line behind `margin`.
 std::string indented(const std::string& text, const std::string& margin);
@@ -33,6 +33,6 @@ std::string defaults_text(const cib_edit::Snapshot& at, const std::string& tag, 
                           bool expired = false);
 
 /// How long monitors take, a line for each; of the named resources, or of all.
-std::string latency_text(const std::vector<model::MonitorTimes>& times, const Words& resources);
+std::string latency_text(const std::vector<model::MonitorTimes>& times, const Strings& resources);
 
 }  // namespace mainstay::report

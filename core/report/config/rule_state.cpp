@@ -12,7 +12,8 @@
 namespace mainstay::report {
 namespace {
 
-/// Of a date_spec that does not match now. Only its years can tell that it will not match again.
+/// For a date_spec that does not match now. Only its years can prove that it will never match
+/// again.
 RuleState state_by_years(const pugi::xml_node& spec, LocalTime now) {
   pugi::xml_document scratch;
   pugi::xml_node years = scratch.append_child("date_spec");

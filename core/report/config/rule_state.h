@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether a rule that depends on dates is in effect, as crm_rule tells it. Pure.
+// Whether a rule that depends on dates is in effect, as crm_rule reports it. Pure.
 #pragma once
 
 #include <string>
@@ -16,7 +16,7 @@ namespace mainstay::report {
 /// The values are crm_rule's exit codes.
 enum class RuleState {
   in_effect = 0,
-  too_complex = 3,  ///< only rules with one expression of dates can be told apart
+  too_complex = 3,  ///< Only rules with one date expression can be checked.
   unknown_rule = 105,
   expired = 110,
   not_yet = 111,

@@ -10,7 +10,7 @@
 namespace mainstay::report {
 
 struct Verdict {
-  Words lines;
+  Strings lines;
   bool errors = false;
   bool warnings = false;
 };
@@ -18,7 +18,7 @@ struct Verdict {
 /// For a problem that the CIB alone does not show. `topic` begins the line.
 void add_warning(Verdict& verdict, const char* topic, const std::string& text);
 
-/// `source` names the text in complaints with a line. `hosts`: of the cluster that is to have it,
+/// `source` names the text in errors with a line number. `hosts`: of the cluster that will use it,
 /// if there is one.
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
                    const std::vector<model::Member>& hosts = {});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a change of the configuration would lead to, and whether it still is what was agreed to.
+// The dry run of a configuration change, and the check that it is still the one that was approved.
 #pragma once
 
 #include <string>
@@ -29,7 +29,7 @@ Result<ChangePlan> plan_applied_change(const cib::Document& cib, const cib::Docu
 
 /// "0.42" of 0.42.7: the status does not count.
 std::string configuration_version(const cib::Document& cib);
-/// Who changed the configuration last, and to which version.
+/// The author and the version of the last change to the configuration.
 std::string what_changed(const cib::Document& cib);
 
 }  // namespace mainstay::report

@@ -13,7 +13,7 @@
 namespace mainstay::report {
 namespace {
 
-/// In the order of the nodes: those that are gone without having said farewell, or are not there.
+/// The nodes that have left unexpectedly or are offline, in the order of the nodes.
 Strings missing_nodes(const model::ClusterState& state, bool only_lost) {
   Strings names;
   for (const model::NodeState& node : state.nodes) {
@@ -24,14 +24,14 @@ Strings missing_nodes(const model::ClusterState& state, bool only_lost) {
   return names;
 }
 
-/// What all instances of one primitive have in common.
+/// The data that all instances of one primitive share.
 struct PrimitiveRecord {
   std::vector<const model::FailedOperation*> failures;
   bool runs = false;
   bool has_advice = false;
 };
 
-/// Of the last of its failures, what its agent said: " (no space left on device)".
+/// The agent's exit reason for the last failure: " (no space left on device)".
 std::string reason_text(const PrimitiveRecord& record) {
   const model::FailedOperation* last = nullptr;
   for (const model::FailedOperation* failed : record.failures) {
@@ -104,8 +104,8 @@ std::set<int> failed_resources(const model::ClusterState& state) {
   return failed;
 }
 
-/// What has failed stays away, or as it is, until somebody says that this is mended. Once for all
-/// instances of a clone.
+/// A failed resource stays banned or blocked until an administrator cleans it up. One entry covers
+/// all instances of a clone.
 void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
   const std::set<int> failed = failed_resources(state);
   if (failed.empty()) {
@@ -136,7 +136,7 @@ void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
   }
 }
 
-/// What somebody has switched off, and may have forgotten.
+/// Settings that an administrator has disabled, and may have forgotten.
 void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all) {
   if (state.options.maintenance_mode) {
     all.push_back(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What `status` says first: what is wrong, why, and what mends it.
+// The first section of `status`: problems, their causes and their remedies.
 #pragma once
 
 #include <vector>

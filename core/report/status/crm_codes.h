@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the numbers mean that Pacemaker's tools exit with, and that its library returns.
+// The meanings of the exit codes of Pacemaker's tools, and of the return codes of its library.
 #pragma once
 
 #include <optional>
@@ -22,7 +22,7 @@ enum class CodeKind {
 std::optional<CodeMeaning> meaning_of(CodeKind kind, int number);
 /// "No such object".
 const char* exit_text(int status);
-/// What there may be, both included.
+/// Both limits are included.
 struct CodeRange {
   int first;
   int last;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is around everything that Pacemaker's tools tell as XML: who asked, and how it ended.
+// The envelope of the XML output of Pacemaker's tools: the request and its status.
 #pragma once
 
 #include <string>

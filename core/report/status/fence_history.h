@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who was fenced, in the XML of Pacemaker's tools.
+// The fencing history, in the XML of Pacemaker's tools.
 #pragma once
 
 #include <chrono>
@@ -12,8 +12,8 @@
 
 namespace mainstay::report {
 
-/// Nodes that are to be fenced, of which nobody has begun to. Agents wait until there is nothing of
-/// that kind, so it counts as pending.
+/// The nodes that must be fenced, but whose fencing has not begun. Agents wait until no fencing is
+/// pending, so these count as pending.
 std::vector<std::string> fencings_to_begin(const ipc::ClusterStatus& cluster,
                                            const model::ClusterState& state);
 

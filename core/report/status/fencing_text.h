@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Fencings for people, in the words of Pacemaker's tools.
+// The fencing history as text, in the wording of Pacemaker's tools.
 #pragma once
 
 #include <string>

@@ -135,7 +135,7 @@ std::int64_t last_failure(const ClusterState& state, const Strings& down) {
   return last;
 }
 
-/// What has failed and runs again.
+/// The resources that have failed and run again.
 Strings recovered(const ClusterState& state) {
   std::set<std::string> names;
   for (const model::FailedOperation& failed : state.failed_operations) {

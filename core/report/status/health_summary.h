@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The cluster in one sentence, for whoever is woken by it: is something down, and is the cluster at
-// it?
+// The cluster's health in one sentence: whether a resource is down, and whether the cluster is
+// recovering it.
 #pragma once
 
 #include <cstdint>
@@ -12,8 +12,8 @@ namespace mainstay::report {
 
 struct HealthSummary {
   enum class State : std::uint8_t {
-    fine,     ///< what should run runs
-    noted,    ///< it does, but something wants a look
+    fine,     ///< All resources that should run are running.
+    noted,    ///< The same, but there is a warning.
     busy,     ///< the cluster is changing or mending something
     down,     ///< a service is down, and nothing is done about it
     unknown,  ///< this host does not know

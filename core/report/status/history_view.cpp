@@ -20,7 +20,7 @@ using model::ClusterState;
 using model::HistoryEntry;
 using model::NodeState;
 
-/// The resource found nowhere by a probe, and what agents were told, are no news.
+/// Omits notifications, and probes that found the resource stopped.
 bool is_news(const HistoryEntry& entry) {
   const bool probe = entry.task == "monitor" && entry.interval == Duration(0);
   return entry.task != "notify" && !(probe && entry.rc == model::kOcfNotRunning);
@@ -165,7 +165,7 @@ std::optional<int> expected_connectivity(const ClusterState& state, int node,
 
 namespace {
 
-/// What is wrong with the connectivity that a ping agent keeps as `value`.
+/// Describes the problem of the connectivity that a ping agent has stored as `value`.
 std::string connectivity_text(std::optional<int> expected, const std::string& value) {
   const int reached = leading_number<int>(value).value_or(0);
   if (!expected || reached >= *expected) {

@@ -31,7 +31,7 @@ enum class Section : unsigned {
 
 class Sections {
  public:
-  /// What is told if nothing else is asked for: as XML everything.
+  /// The default sections. For XML, these are all.
   static Sections usual(bool as_xml);
 
   bool has(Section section) const { return (bits_ & static_cast<unsigned>(section)) != 0; }
@@ -39,8 +39,8 @@ class Sections {
   void add(Section section) { bits_ |= static_cast<unsigned>(section); }
   void remove(Section section) { bits_ &= ~static_cast<unsigned>(section); }
 
-  /// "none,resources", from left to right; "bans:cli-" says with what the ids of bans begin. An
-  /// error names all that may be said.
+  /// "none,resources", from left to right; "bans:cli-" sets the prefix of the bans' IDs. An error
+  /// lists the valid names.
   Status include(std::string_view names, bool as_xml);
   Status exclude(std::string_view names);
 

@@ -229,7 +229,7 @@ StatusOptions listing(const MonOptions& options) {
           .only = options.only};
 }
 
-/// All, those that run, or, where nodes tell of these, those that do not.
+/// All resources, the active ones, or only the inactive ones if the nodes list the others.
 void add_resources(Page& page, const ClusterState& state, const MonOptions& options) {
   Lines lines = resource_lines(state, listing(options));
   const char* kind = options.by_node ? "inactive " : (options.inactive ? "" : "active ");
@@ -342,7 +342,7 @@ std::string all_is_well(int online, int standby, int maintenance, int resources)
 
 }  // namespace
 
-MonVerdict mon_verdict(const StatusView& view) {
+MonSummary mon_summary(const StatusView& view) {
   int online = 0;
   int standby = 0;
   int maintenance = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What crm_mon prints of a cluster. The CIB that a view was made of must still be there.
+// The output of crm_mon. The CIB of a view must outlive it.
 #pragma once
 
 #include <string>
@@ -21,7 +21,7 @@ struct MonOptions {
   const char* api_version = kDefaultApiVersion;  ///< XML
 };
 
-/// What the names mean, which may be those of tags; an unknown one stands for nothing.
+/// Resolves the names, which may be those of tags. An unknown name selects nothing.
 Selection selection(const model::ClusterState& state, const std::string& resource,
                     const std::string& node);
 
@@ -30,12 +30,12 @@ std::string mon_xml(const StatusView& view, const MonOptions& options, const std
 /// crm_mon's XML before all tools had one form.
 std::string mon_legacy_xml(const StatusView& view, const MonOptions& options);
 std::string mon_text(const StatusView& view, const MonOptions& options);
-/// One line for who only asks whether all is well.
-struct MonVerdict {
+/// One line that states whether the cluster is healthy.
+struct MonSummary {
   std::string text;
   bool is_well = true;
 };
-MonVerdict mon_verdict(const StatusView& view);
+MonSummary mon_summary(const StatusView& view);
 struct PageOptions {
   std::string title = "Cluster Status";
   std::string stylesheet{};  ///< its address

@@ -26,13 +26,13 @@ const std::string& configured_id(const Resource& resource) {
   return resource.base.empty() ? resource.id : resource.base;
 }
 
-Error malformed_query(const std::string& question) {
+Error malformed_query(const std::string& query) {
   return fail(Errc::invalid_input,
-              "'" + question + "' is not a valid query. See 'mainstay status query --help'");
+              "'" + query + "' is not a valid query. See 'mainstay status query --help'");
 }
 
 /// "STATE [NODE] [on-node NODE] [members QUANTIFIER] [instances QUANTIFIER]". Empty: not given.
-struct StateQuestion {
+struct StateQuery {
   std::string state;
   std::string lock_node;
   std::string node;
@@ -40,21 +40,21 @@ struct StateQuestion {
   std::string instances;
 };
 
-std::optional<StateQuestion> parse_state_question(const Strings& args) {
-  StateQuestion asked;
-  asked.state = args.empty() ? "" : lower_case(args[0]);
+std::optional<StateQuery> parse_state_query(const Strings& args) {
+  StateQuery request;
+  request.state = args.empty() ? "" : lower_case(args[0]);
   std::size_t next = 1;
-  if (asked.state == "locked_to" && args.size() % 2 == 0) {
-    asked.lock_node = args[next++];
+  if (request.state == "locked_to" && args.size() % 2 == 0) {
+    request.lock_node = args[next++];
   }
   for (; next + 1 < args.size(); next += 2) {
     const std::string& keyword = args[next];
     const std::string quantifier = lower_case(args[next + 1]);
-    if (keyword == "on-node" && asked.node.empty()) {
-      asked.node = args[next + 1];
+    if (keyword == "on-node" && request.node.empty()) {
+      request.node = args[next + 1];
       continue;
     }
-    std::string& value = keyword == "members" ? asked.members : asked.instances;
+    std::string& value = keyword == "members" ? request.members : request.instances;
     if (!cib::is_one_of(keyword, {"members", "instances"}) || !value.empty() ||
         !cib::is_one_of(quantifier, {"all", "any", "none"})) {
       return std::nullopt;
@@ -62,12 +62,12 @@ std::optional<StateQuestion> parse_state_question(const Strings& args) {
     value = quantifier;
   }
   const bool is_state = cib::is_one_of(
-      asked.state,
+      request.state,
       {"active",          "blocked",   "demoting",    "disabled",  "enabled",   "failed",
        "failure_ignored", "locked_to", "maintenance", "managed",   "migrating", "monitoring",
        "orphaned",        "pending",   "promoted",    "promoting", "started",   "starting",
        "stopped",         "stopping",  "unmanaged",   "unpromoted"});
-  return is_state && next == args.size() ? std::optional(asked) : std::nullopt;
+  return is_state && next == args.size() ? std::optional(request) : std::nullopt;
 }
 
 /// Whether the resource itself has the state. Nothing: only its members or instances can have it.
@@ -238,11 +238,11 @@ class ResourceQuery {
   }
 
   Result<QueryAnswer> is_type(const Strings& args) const {
-    const std::string asked = lower_case(join(args, " "));
+    const std::string request = lower_case(join(args, " "));
     if (!cib::is_one_of(
-            asked, {"primitive", "group", "bundle", "bundle unique", "clone", "clone unique",
-                    "clone promotable", "clone unique promotable", "clone promotable unique"})) {
-      return malformed_query("is-type " + asked);
+            request, {"primitive", "group", "bundle", "bundle unique", "clone", "clone unique",
+                      "clone promotable", "clone unique promotable", "clone promotable unique"})) {
+      return malformed_query("is-type " + request);
     }
     const Strings words = type_words();
     return QueryAnswer{std::ranges::all_of(args, [&words](const std::string& word) {
@@ -251,54 +251,54 @@ class ResourceQuery {
   }
 
   Result<QueryAnswer> is_state(const Strings& args) const {
-    const auto asked = parse_state_question(args);
-    if (!asked) {
+    const auto request = parse_state_query(args);
+    if (!request) {
       return malformed_query("is-state " + join(args, " "));
     }
     const Resource& resource = first();
     const bool is_multiple =
         resource.variant == Variant::clone || resource.variant == Variant::bundle;
     const std::vector<int> instances = is_multiple ? parts_of(resource) : found_;
-    if (!asked->members.empty() &&
+    if (!request->members.empty() &&
         (instances.empty() || state_.resource(instances.front()).variant != Variant::group)) {
       return fail(Errc::invalid_input,
                   "'members' quantifier can be used only on group resources or group instances of "
                   "cloned groups");
     }
-    if (!asked->instances.empty() && !is_multiple && resource.id == id_) {
+    if (!request->instances.empty() && !is_multiple && resource.id == id_) {
       return fail(Errc::invalid_input,
                   "'instances' quantifier can be used only on clone resources and their instances, "
                   "or on bundle resources and their replicas");
     }
-    if (const auto own = has_own_state(resource, asked->state);
-        own && is_multiple && asked->instances.empty() && asked->node.empty()) {
+    if (const auto own = has_own_state(resource, request->state);
+        own && is_multiple && request->instances.empty() && request->node.empty()) {
       return QueryAnswer{own};
     }
     return QueryAnswer{
-        have_state(instances, asked->instances.empty() ? "any" : asked->instances, *asked)};
+        have_state(instances, request->instances.empty() ? "any" : request->instances, *request)};
   }
 
   bool have_state(const std::vector<int>& resources, const std::string& quantifier,
-                  const StateQuestion& asked) const {
+                  const StateQuery& request) const {
     const auto count =
-        std::ranges::count_if(resources, [&](int index) { return has_state(index, asked); });
+        std::ranges::count_if(resources, [&](int index) { return has_state(index, request); });
     return !resources.empty() && (quantifier == "all"   ? count == std::ssize(resources)
                                   : quantifier == "any" ? count > 0
                                                         : count == 0);
   }
 
   /// Of a primitive or a group.
-  bool has_state(int index, const StateQuestion& asked) const {
+  bool has_state(int index, const StateQuery& request) const {
     const Resource& resource = state_.resource(index);
-    const auto own = has_own_state(resource, asked.state);
+    const auto own = has_own_state(resource, request.state);
     if (resource.variant == Variant::group) {
-      return own && asked.members.empty() && asked.node.empty()
+      return own && request.members.empty() && request.node.empty()
                  ? *own
-                 : have_state(parts_of(resource), asked.members.empty() ? "all" : asked.members,
-                              asked);
+                 : have_state(parts_of(resource), request.members.empty() ? "all" : request.members,
+                              request);
     }
-    return (asked.node.empty() || nodes_of(index).contains(asked.node)) &&
-           (own ? *own : primitive_states(index, asked.lock_node).contains(asked.state));
+    return (request.node.empty() || nodes_of(index).contains(request.node)) &&
+           (own ? *own : primitive_states(index, request.lock_node).contains(request.state));
   }
 
   /// Those that has_own_state() does not decide.
@@ -329,10 +329,10 @@ class ResourceQuery {
 }  // namespace
 
 Result<QueryAnswer> query_resource(const model::ClusterState& state, const std::string& resource,
-                                   const Strings& question) {
-  return question.empty() ? malformed_query("")
-                          : ResourceQuery(state, resource)
-                                .answer(question[0], {question.begin() + 1, question.end()});
+                                   const Strings& query) {
+  return query.empty()
+             ? malformed_query("")
+             : ResourceQuery(state, resource).answer(query[0], {query.begin() + 1, query.end()});
 }
 
 }  // namespace mainstay::report

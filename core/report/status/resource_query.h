@@ -16,11 +16,11 @@ struct QueryAnswer {
   Strings lines = {};                ///< printed after the verdict
 };
 
-/// `resource` is an ID, with ":N" for an instance of a clone. `question` is "exists", "is-state"
+/// `resource` is an ID, with ":N" for an instance of a clone. `query` is "exists", "is-state"
 /// and so on, followed by its arguments, as pcs takes them.
 /// Errors: Errc::not_found if there is no such resource, except for "exists"; Errc::invalid_input
 /// if the question is malformed or does not apply to that type of resource.
 Result<QueryAnswer> query_resource(const model::ClusterState& state, const std::string& resource,
-                                   const Strings& question);
+                                   const Strings& query);
 
 }  // namespace mainstay::report

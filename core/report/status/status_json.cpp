@@ -121,11 +121,11 @@ OrderedJson fencings_json(const ipc::ClusterStatus& cluster) {
 }
 
 OrderedJson verdict_json(const StatusView& view) {
-  const HealthSummary said = health_summary(view);
-  return {{"state", state_text(said.state)},
-          {"text", said.text},
-          {"last_failure", said.last_failure},
-          {"level", level_text(said.level)}};
+  const HealthSummary summary = health_summary(view);
+  return {{"state", state_text(summary.state)},
+          {"text", summary.text},
+          {"last_failure", summary.last_failure},
+          {"level", level_text(summary.level)}};
 }
 
 OrderedJson warnings_json(const StatusView& view) {

@@ -69,7 +69,7 @@ std::string counts(const StatusView& view) {
   const InstanceCounts count = count_instances(view.state);
   std::string text = formatted("  * {} node{} configured\n", nodes, nodes == 1 ? "" : "s");
   text += formatted("  * {} resource instance{} configured", count.all, count.all == 1 ? "" : "s");
-  Words parts;
+  Strings parts;
   if (count.disabled > 0) {
     parts.push_back(formatted("{} DISABLED", count.disabled));
   }
@@ -139,7 +139,7 @@ std::string daemons_text(const StatusView& view) {
   return text.empty() ? text : "\nDaemon Status:\n" + text;
 }
 
-/// What is on this host's disk says nothing of the others.
+/// The CIB on this node's disk does not show the state of the other nodes.
 void forget_state(model::ClusterState& state) {
   for (model::NodeState& node : state.nodes) {
     node.online = node.unclean = node.pending = false;
@@ -153,7 +153,7 @@ void forget_state(model::ClusterState& state) {
   state.failed_operations.clear();
 }
 
-/// What agents say of resources that work (ActionContext::set_notice).
+/// The notices of agents about working resources (ActionContext::set_notice).
 void add_agents_notices(StatusView& view) {
   constexpr std::string_view kPrefix = "notice-";
   for (const model::NodeState& node : view.state.nodes) {
@@ -323,8 +323,8 @@ std::string configured_nodes_text(const StatusView& view) {
 
 std::string nodes_text(const StatusView& view) {
   std::map<std::string, std::string> lists;
-  const Words kinds = {"Online", "Standby", "Standby with resource(s) running", "Maintenance",
-                       "Offline"};
+  const Strings kinds = {"Online", "Standby", "Standby with resource(s) running", "Maintenance",
+                         "Offline"};
   if (view.is_joining()) {
     return "Mainstay Nodes:\n Joining: " + view.cluster.self.name + "\n";
   }

@@ -18,7 +18,7 @@ namespace rules {
 
 /// Puts an instance of an ordered clone in its place among all of them, by number.
 void order_instance(Plan& plan, const std::vector<int>& instances, std::size_t place);
-/// A member that runs stops before the one ahead of it in its group starts anew.
+/// A running member stops before the preceding member of its group starts again.
 void order_new_member(Plan& plan, int member, int previous);
 /// The mandatory colocations whose dependents cannot be where `primary`, the outermost resource,
 /// cannot; for a group also those with its members.

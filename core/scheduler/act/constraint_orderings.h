@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The orderings of one constraint alone, for those who ask what it contradicts.
+// The orderings of a single constraint, for the search for contradictions.
 #pragma once
 
 #include "core/model/constraints.h"

@@ -20,14 +20,14 @@ namespace {
 constexpr std::array kTasks = {task::kStart, task::kRunning, task::kPromote, task::kPromoted,
                                task::kStop,  task::kStopped, task::kDemote,  task::kDemoted};
 constexpr std::size_t kRising = 4;  // the first of them
-constexpr int kNobody = -1;
+constexpr int kUnread = -1;
 
 /// One task of one resource.
 using Step = int;
 
 struct Link {
   Step to = -1;
-  int source = kNobody;  ///< in the order of the constraints
+  int source = kUnread;  ///< in the order of the constraints
 };
 
 struct OrderedBy {
@@ -35,7 +35,7 @@ struct OrderedBy {
   Step then = -1;
 };
 
-/// What of an ordering holds only on one node, during a migration or for some of many.
+/// The effects of an ordering that hold only on one node, during a migration or for some instances.
 constexpr Effects kConditional =
     kOnSameNode | kIfRequiredOnSameNode | kOnSameNodeOrTarget | kUnlessMigrating;
 
@@ -49,7 +49,7 @@ class Circles {
   std::vector<Contradiction> find() {
     add_internal_orderings(plan_);
     for (const OrderedBy& link : take_orderings()) {
-      join(link, kNobody);
+      join(link, kUnread);
     }
     std::vector<std::vector<OrderedBy>> requested;
     for (const model::OrderingConstraint& source : plan_.state.orderings) {
@@ -106,7 +106,7 @@ class Circles {
     return false;
   }
 
-  /// What waits for a collective from outside waits for its end.
+  /// An action outside a collective waits for the collective's end.
   std::string_view awaited(const Ordering& ordering) const {
     const int first = ordering.first.resource;
     const bool whole = plan_.resource(first).variant != model::Variant::primitive &&
@@ -147,8 +147,8 @@ class Circles {
     }
   }
 
-  /// What remains when each step that waits for nothing is taken away, again and again: circles,
-  /// and what comes after them. Empty: nothing remains.
+  /// Repeatedly removes each step that waits for nothing. Cycles and their successors remain. Empty
+  /// if nothing remains.
   std::vector<char> stuck_with(const std::vector<std::vector<OrderedBy>>& requested) const {
     std::vector<std::vector<Step>> after(links_.size());
     std::vector<int> awaits(links_.size(), 0);
@@ -220,7 +220,7 @@ class Circles {
 
   const std::string& id_of(Step step) const { return plan_.resource(resource_of(step)).id; }
 
-  /// The constraint that orders one step right after another; kNobody: they are so by nature.
+  /// The constraint that orders one step right after another; kUnread: they are so by nature.
   int source_of(Step first, Step then) const {
     const auto& links = links_[at(first)];
     return std::find_if(links.begin(), links.end(),
@@ -228,7 +228,7 @@ class Circles {
         ->source;
   }
 
-  /// What holds the resources of both steps side by side; -1: nothing.
+  /// The collective that contains the resources of both steps, or -1.
   int common_parent(Step a, Step b) const {
     const int parent = plan_.resource(resource_of(a)).parent;
     return parent == plan_.resource(resource_of(b)).parent ? parent : -1;
@@ -238,7 +238,7 @@ class Circles {
   std::string remedy_for(const std::vector<Step>& way) const {
     std::string remedy = "delete the constraint";
     for (std::size_t i = 1; i < way.size(); ++i) {
-      if (source_of(way[i - 1], way[i]) != kNobody) {
+      if (source_of(way[i - 1], way[i]) != kUnread) {
         return "delete one of these constraints";
       }
       const int parent = common_parent(way[i - 1], way[i]);
@@ -261,7 +261,7 @@ class Circles {
     for (std::size_t i = 1; i < way.size(); ++i) {
       const int source = source_of(way[i - 1], way[i]);
       const int parent = common_parent(way[i - 1], way[i]);
-      if (source != kNobody) {
+      if (source != kUnread) {
         add(formatted("constraint '{}'", name_of(source)));
       } else if (parent >= 0) {
         add(formatted("the order of {} '{}'",

@@ -39,8 +39,8 @@ int instance_on(const Plan& plan, int collective, int node, Role role, bool now)
 
 }  // namespace
 
-/// What comes after a bundle wants the service inside, and leaves before the container stops; what
-/// comes before it serves the container, unless roles change.
+/// A successor of a bundle needs the service inside, and stops before the container does. A
+/// predecessor serves the container, unless roles change.
 bool rules::is_about_inside(std::string_view task, bool as_first) {
   const bool stops = task == task::kStop || task == task::kStopped;
   const bool changes_role = task == task::kPromote || task == task::kPromoted ||

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Summaries of the members of large collectives. Each edge to a group or clone needs them, and a
-// search through all members for each edge would be quadratic. Private to this folder.
+// search through all members for each edge would be quadratic. Private to this directory.
 #pragma once
 
 #include <array>

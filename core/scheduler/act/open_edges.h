@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The edges that an update of an action must examine. The action that ends the work of a collective
 // has an edge from each member, and is updated whenever one member changes. Such an edge has no
-// further effect until its own member changes again. Private to this folder.
+// further effect until its own member changes again. Private to this directory.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What must be done to get from the cluster's state to a placement.
+// The actions that lead from the cluster's state to a placement.
 #pragma once
 
 #include "core/model/cluster_state.h"

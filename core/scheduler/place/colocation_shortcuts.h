@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shortcuts for pull() that give the same scores. Without them, each member of a chain visits all
-// later members, and each instance of a clone visits all dependents. Private to this folder.
+// later members, and each instance of a clone visits all dependents. Private to this directory.
 //
 // Both rely on one property. If a link has the score INFINITY, and each score of its dependent is
 // -INFINITY or at least 0, the pull is a filter: it bans the nodes that the dependent cannot use

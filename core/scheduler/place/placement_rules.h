@@ -16,10 +16,10 @@ Links links_with_others(const Assignment& work, int resource);
 Links links_with_this(const Assignment& work, int resource);
 /// Lets a primitive's colocations work on its scores.
 void apply_colocations(Assignment& work, int resource);
-/// What a link acts on when both ends are looked at. `preview`: as if the primary were assigned.
+/// The effect of a link, given both of its ends. `preview`: as if the primary were assigned.
 LinkEffect effect_of(const Assignment& work, int dependent, int primary, const ColocationLink& link,
                      bool preview);
-/// What a link by role does to the promotion priority of its dependent: the change.
+/// Applies a link by role to the promotion priority of its dependent. Returns the change.
 int apply_to_priority(Assignment& work, int dependent, int primary, const ColocationLink& link);
 /// A node's attribute as a colocation of a resource sees it: it may be that of a container's host.
 const std::string& node_value(const Assignment& work, int node, const std::string& attribute,
@@ -28,7 +28,7 @@ const std::string& node_value(const Assignment& work, int node, const std::strin
 /// `link` is null for the own scores of `source`: `nodes` is then replaced.
 void add_colocated_scores(Assignment& work, int source, int target, const ColocationLink* link,
                           float factor, PullMode mode, Weights& nodes);
-/// Pulls the node scores of a clone by what wants to be with a promoted instance.
+/// Adds the preferences of the dependents of a promoted instance to the node scores of a clone.
 void pull_promoted(Assignment& work, int clone);
 /// Gives the members of a group their nodes; that of the first, or -1.
 int assign_group(Assignment& work, int resource, int prefer, bool stop_if_fail);

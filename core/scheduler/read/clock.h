@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The time, for whatever a plan makes depend on it. Private to this folder.
+// The time, for all decisions that depend on it. Private to this directory.
 #pragma once
 
 #include <cstdint>
@@ -21,8 +21,8 @@ Second second_of(const LocalTime& moment);
 /// That much later, in whole seconds, of which any time at all has one.
 Second after(Second moment, Duration time);
 
-/// Tells nobody what time it is: it answers questions, and notes when an answer becomes another. So
-/// whoever depends on the time has named the moment of the next plan.
+/// Never returns the time itself. It evaluates conditions, and records when their results change.
+/// Every use of the time therefore also sets the time of the next recheck.
 class Clock {
  public:
   explicit Clock(LocalTime now) : now_(now) {}
@@ -31,8 +31,8 @@ class Clock {
   bool reached(Second moment);
   /// A date of a rule, see parse_date(); a time alone is today's.
   std::optional<LocalTime> date(const std::string& text);
-  /// How long until the next moment that lies whole intervals before or after `origin`; nothing:
-  /// that is no date. For what begins at once: no plan is made for it.
+  /// The time until the next moment that lies whole intervals before or after `origin`. None if
+  /// that is not a date. It sets no recheck, because it is for actions that begin immediately.
   std::optional<Duration> until_next(const std::string& origin, Duration interval) const;
   /// Whether a <date_spec> holds.
   bool matches(pugi::xml_node date_spec);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Node status: online, pending, unclean, standby, maintenance. With fencing, a node that left
-// without a clean shutdown is to be fenced; without, it is taken as gone.
+// without a clean shutdown must be fenced. Without fencing, it is treated as down.
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What schemas below 3.0 (Pacemaker 1) called otherwise or wrote elsewhere, as far as the scheduler
-// asks for it. The same as Pacemaker's upgrade to schema 3.0 makes of it.
+// The names and places that schemas below 3.0 (Pacemaker 1) had for the settings that the scheduler
+// reads. The result equals Pacemaker's upgrade to schema 3.0.
 #include <algorithm>
 #include <array>
 #include <span>
@@ -13,7 +13,7 @@
 namespace mainstay::scheduler {
 namespace {
 
-/// Whose meta attributes say it since.
+/// The element whose meta attributes now have it.
 enum class Place {
   here,       ///< where it stands
   resource,   ///< the resource's, or the defaults of all
@@ -77,7 +77,7 @@ constexpr std::array kOperationParameters = {
     Rewrite{"timeout", "", "timeout", "", Place::operation},
 };
 
-/// Where what is said elsewhere belongs; an empty element: nowhere, it is dropped.
+/// The new owners of a moved setting. It is dropped if the owner is empty.
 struct Owners {
   pugi::xml_node resource{};
   pugi::xml_node operation{};
@@ -95,8 +95,7 @@ bool concerns(const Rewrite& rewrite, std::string_view name, std::string_view va
   return fits && is_named(name, rewrite.name);
 }
 
-/// Adds it to an owner's meta attributes, for where these say nothing of it, under the rule that it
-/// had.
+/// Adds it as a default to an owner's meta attributes, under the rule that it had.
 void move_to(pugi::xml_node owner, pugi::xml_node pair) {
   if (owner) {
     pugi::xml_node block = owner.prepend_child("meta_attributes");
@@ -143,7 +142,7 @@ void rewrite_blocks(pugi::xml_node parent, const char* tag, std::span<const Rewr
   }
 }
 
-/// What an operation requires, its resource does, if it is one that starts that.
+/// The `requires` of an operation that starts the resource moves to the resource.
 void rewrite_operation(pugi::xml_node resource, pugi::xml_node op) {
   const bool starts = attr_is(op, "name", "start") || attr_is(op, "name", "promote");
   const Owners owners{starts ? resource : pugi::xml_node(), op};

@@ -78,7 +78,7 @@ void read_options(Reading& reading) {
   read_blocks(reading.configuration.child("crm_config"), "cluster_property_set", reading.ids,
               reading.rule_context(), values, "cib-bootstrap-options");
   model::ClusterOptions& options = reading.state.options;
-  options.have_watchdog = read_bool(values, "have-watchdog", false);  // nobody's but the cluster's
+  options.have_watchdog = read_bool(values, "have-watchdog", false);  // Only the cluster sets it.
   const Properties set(std::move(values));
   // The controller sets this on a node that stops its resources outside its cluster.
   const bool leaves_alone = is_true(attr(reading.cib, "leaving-alone"));
@@ -98,7 +98,7 @@ void read_options(Reading& reading) {
   options.quorum_policy =
       read_quorum_policy(set.text("no-quorum-policy"), options.fencing_enabled,
                          options.have_quorum || is_true(attr(reading.cib, "no-quorum-panic")));
-  // Said by the controller while hosts that make the quorum are still to join.
+  // The controller sets it while nodes that make the quorum have not joined yet.
   if (is_true(attr(reading.cib, "quorum-awaited")) &&
       options.quorum_policy != model::QuorumPolicy::ignore) {
     options.quorum_policy = model::QuorumPolicy::freeze;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What versions of Pacemaker read differently out of one CIB: the rules that hold, and a table of
-// them, so that a comparison with another version may put its own in their place.
+// The differences between Pacemaker versions in reading one CIB. A table has the rules in effect,
+// so that a comparison with another version can replace them.
 #pragma once
 
 #include <optional>
@@ -21,21 +21,21 @@ struct RuleContext;
 
 namespace rules {
 
-/// Whether an entry of a history tells anything about the state of the resource.
+/// Whether a history entry affects the state of the resource.
 bool affects_state(const model::HistoryEntry& entry);
 /// Whether the failures that are counted under this name are the resource's: "RSC#OP_INTERVAL",
 /// where an anonymous instance may have a number. The name alone, which Pacemaker wrote before
 /// 1.1.17, counts for nothing.
 bool is_fail_count_of(std::string_view key, const model::Resource& resource,
                       const model::ClusterOptions& options);
-/// Whether an exit code still tells about the resource although the failure has expired.
+/// Whether an exit code still affects the resource although the failure has expired.
 bool counts_though_expired(const model::HistoryEntry& entry, int rc);
 /// Whether what was found running on a node is not managed there; if so, it is kept there.
 bool stays_unmanaged(Reading& reading, int index, int node);
 /// Dependents and their primaries, of those that one colocation names; -1: no resource.
 std::vector<std::pair<int, int>> colocated_pairs(const std::vector<int>& dependents,
                                                  const std::vector<int>& primaries);
-/// What the rule of a location, which holds on this node, says of it; nothing: no score.
+/// The score of a location rule that holds on this node. None if it has no score.
 std::optional<int> rule_score(const model::NodeState& node, pugi::xml_node rule,
                               const RuleContext& context);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the nodes on which a rule holds. An expression is evaluated for each distinct value of its
-// attribute instead of each node, and a test for equality is a lookup. Private to this folder.
+// attribute instead of each node, and a test for equality is a lookup. Private to this directory.
 #pragma once
 
 #include <map>

@@ -11,8 +11,8 @@ namespace mainstay::pseudo {
 
 std::optional<long> read_number(std::string_view text) {
   const auto value = parse_number<long>(text);
-  constexpr long kMost = 1'000'000;  // a score; products of two fit
-  return value >= -kMost && value <= kMost ? value : std::nullopt;
+  constexpr long kMax = 1'000'000;  // a score; products of two fit
+  return value >= -kMax && value <= kMax ? value : std::nullopt;
 }
 
 std::optional<std::chrono::milliseconds> read_interval(std::string_view text) {

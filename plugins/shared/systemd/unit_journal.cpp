@@ -26,7 +26,7 @@ constexpr std::size_t kMaxCause = 500;
 constexpr int kError = 3;
 constexpr std::string_view kJournald = "/run/systemd/journal/io.systemd.journal";
 
-/// journald answers when it has taken in all that was written before it was asked.
+/// journald replies when it has processed everything that was written before the request.
 void await_journald(std::chrono::steady_clock::time_point deadline) {
   constexpr std::string_view kCall = R"({"method":"io.systemd.Journal.Synchronize"})";
   const UniqueFd fd(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));

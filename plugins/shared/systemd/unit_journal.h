@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a service says itself about why it does not run.
+// A service's own log lines about why it does not run.
 #pragma once
 
 #include <chrono>
@@ -19,8 +19,8 @@ struct JournalLine {
 std::vector<JournalLine> newest_lines(const std::string& unit, std::chrono::microseconds since,
                                       std::chrono::steady_clock::time_point deadline);
 
-/// The end of what they say, on one line of a few hundred characters: of the errors if some are
-/// marked as such, else of everything. Lines that may hold a secret are left out. Pure.
+/// The last lines, joined into one of a few hundred characters: the errors if any are marked as
+/// such, or else all. Lines that may hold a secret are left out. Pure.
 std::string cause_in(const std::vector<JournalLine>& lines);
 
 }  // namespace mainstay::systemd

@@ -19,7 +19,7 @@ constexpr Duration kPause{25'000};
 
 bool is_fault(std::string_view name) {
   return std::ranges::any_of(kFaults, [&](const StepKind& kind) { return kind.pattern == name; }) ||
-         name == "service-crash";
+         name.starts_with("service-crash");
 }
 
 class StepGenerator {
@@ -35,6 +35,9 @@ class StepGenerator {
     if (scenario.has("old-level")) {
       commands_.insert(commands_.end(), commands_.size(), "upgrade");
       routines_.insert(routines_.end(), routines_.size(), "upgrade");
+    }
+    if (has_watchdog(scenario)) {
+      faults_.insert(faults_.end(), faults_.size() / 4 + 1, "partition; daemon-crash-loop");
     }
   }
 
@@ -222,8 +225,9 @@ class StepGenerator {
     if (random_.percent(25)) {
       choose_subject();
     }
-    const std::uint32_t kind = random_.between(1, 10);
-    aim(kind <= 1   ? add("daemon-crash", true)
+    const std::uint32_t kind = random_.between(0, 10);
+    aim(kind == 0   ? add("restart", false)
+        : kind == 1 ? add("daemon-crash", true)
         : kind <= 4 ? add(random_.one_of(faults_), true)
         : kind <= 6 ? add(random_.one_of(kEdits), false)
                     : add(random_.one_of(commands_), false),

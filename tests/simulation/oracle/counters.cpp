@@ -17,7 +17,7 @@ bool is_heartbeat(const std::string& payload) {
     return false;
   }
   const Result<controller::Envelope> envelope = controller::decode(message->value());
-  return envelope && std::holds_alternative<controller::Echo>(envelope->message);
+  return envelope && std::holds_alternative<controller::Barrier>(envelope->message);
 }
 
 }  // namespace
@@ -40,12 +40,12 @@ void Counters::on_effect(const std::string& node, const controller::Effect& effe
       sent != nullptr && !is_heartbeat(sent->payload)) {
     add("message:" + node);
     on_activity();
-  } else if (const auto* note = std::get_if<controller::Note>(&effect)) {
+  } else if (const auto* note = std::get_if<controller::Log>(&effect)) {
     add(formatted("log:{}:{}", note->event, node));
     for (const auto& [name, value] : note->fields) {
       add(formatted("field:{}:{}:{}={}", note->event, node, name, value));
     }
-  } else if (const auto* happened = std::get_if<controller::Happened>(&effect)) {
+  } else if (const auto* happened = std::get_if<controller::PublishEvent>(&effect)) {
     if (const auto* attribute = std::get_if<model::AttributeEvent>(&happened->event)) {
       add(formatted("attribute-alert:{}:{}", attribute->name, node));
     }

@@ -69,6 +69,14 @@ void Oracle::on_fault(Duration duration) {
   }
 }
 
+void Oracle::on_hand_over(const Node& node) {
+  for (const Action& action : world_.actions.running()) {
+    if (action.node == node.id && action.changes_state()) {
+      report("restart", formatted("a graceful restart interrupts the {}", action.text()));
+    }
+  }
+}
+
 /// The marks of a resource are removed with it.
 void Oracle::on_command(Node& node, const Args& args) {
   world_.causes.on_command(node, args);

@@ -37,9 +37,9 @@ std::string content_of(const controller::Effect& effect) {
           [](const SendOnLink& sent) { return sent.frame; },
           [](const SaveRestartRecord& saved) { return saved.record; },
           [](const StoreCib& stored) { return stored.text; },
-          [](const Condition& condition) { return condition.text; },
+          [](const SetServiceStatus& condition) { return condition.text; },
           [](const Reply& reply) { return reply.error ? reply.error->context : reply.detail; },
-          [](const Note& note) { return note.message; },
+          [](const Log& note) { return note.message; },
           [](const ArmTimer& armed) {
             return formatted("{} {}", armed.timer, armed.due.time_since_epoch().count());
           },
@@ -124,7 +124,7 @@ void Daemon::observe(const controller::Effect& effect) {
   }
   if (const auto* action = std::get_if<controller::RunAction>(&effect)) {
     world_.oracle.on_request(machine_, action->request);
-  } else if (const auto* note = std::get_if<controller::Note>(&effect);
+  } else if (const auto* note = std::get_if<controller::Log>(&effect);
              note != nullptr && std::string_view(note->event) == "action_lost") {
     world_.oracle.on_unanswered(note->fields.front().second);
   } else if (const auto* observed = std::get_if<controller::Observed>(&effect)) {

@@ -116,6 +116,13 @@ void crash_daemon(World& /*world*/, Node& node, const Step& step) {
   node.crash_daemon();
 }
 
+/// Each daemon runs for a moment, and opens the watchdog.
+void crash_repeatedly(World& world, Node& node, const Step& step) {
+  for (Duration delay{0}; delay < step.duration; delay += world.random.milliseconds(1'500, 4'000)) {
+    world.loop.after(delay, [&node] { node.crash_daemon(); });
+  }
+}
+
 void hang_daemon(World& world, Node& node, const Step& step) {
   if (!node.daemon) {
     return;
@@ -188,6 +195,16 @@ void kill_service(World& world, Node& /*node*/, const Step& step) {
   world.update_guests();
 }
 
+/// Something outside the cluster restarts the promoted instance, which comes up unpromoted.
+void respawn_service(World& world, Node& /*node*/, const Step& step) {
+  for (Node* machine : world.machines) {
+    if (const auto found = machine->services.find(subject_of(step));
+        found != machine->services.end() && found->second.promoted) {
+      found->second = {.ready = world.loop.now()};
+    }
+  }
+}
+
 /// A wrong clock stays wrong: the cluster must work regardless.
 void skew_clock(World& /*world*/, Node& node, const Step& step) {
   node.clock_skew = std::chrono::seconds(std::stoi(subject_of(step)));
@@ -204,6 +221,7 @@ const std::map<std::string, FaultKind>& fault_kinds() {
       {"unreachable", {mark<Fault::unreachable>, Reach::node}},
       {"wrong-key", {mark<Fault::wrong_key>, Reach::node}},
       {"daemon-crash", {crash_daemon, Reach::daemon}},
+      {"daemon-crash-loop", {crash_repeatedly, Reach::node}},
       {"daemon-hang", {hang_daemon, Reach::node}},
       {"corosync-crash", {crash_corosync, Reach::cluster}},
       {"corosync-hang", {hang_corosync, Reach::cluster}},
@@ -217,6 +235,7 @@ const std::map<std::string, FaultKind>& fault_kinds() {
       {"agent-hang", {mark<Fault::agent_hang>, Reach::resource}},
       {"agent-missing", {remove_agent, Reach::resource}},
       {"service-crash", {kill_service, Reach::resource}},
+      {"service-crash-respawn", {respawn_service, Reach::resource}},
       {"device-unreachable", {mark<Fault::device_error>, Reach::resource}},
       {"device-error", {mark_all<Fault::device_error>, Reach::resource}},
       {"device-hang", {mark_all<Fault::device_hang>, Reach::resource}},

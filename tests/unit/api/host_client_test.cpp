@@ -59,7 +59,7 @@ class HostClient : public ::testing::Test {
 
   /// `keys`: that the other host may have.
   HostResponse ask(std::vector<std::string> keys) const {
-    return ask_hosts({{"other", std::move(keys), "/here", "{}", "127.0.0.1:" + port_}}, own_)
+    return query_hosts({{"other", std::move(keys), "/here", "{}", "127.0.0.1:" + port_}}, own_)
         .front();
   }
 
@@ -99,7 +99,8 @@ TEST_F(HostClient, WaitsForNobodyForLong) {
   const Listener silent = listen_here();
   constexpr HostTimeouts kHurry{.connect = std::chrono::milliseconds(100),
                                 .all = std::chrono::milliseconds(200)};
-  const auto responses = ask_hosts({{"127.0.0.1:" + silent.port}, {"no such name"}}, own_, kHurry);
+  const auto responses =
+      query_hosts({{"127.0.0.1:" + silent.port}, {"no such name"}}, own_, kHurry);
   ASSERT_TRUE(responses[0].error && responses[1].error);
   EXPECT_EQ(responses[0].error->code, make_error_code(Errc::timed_out));
   EXPECT_EQ(responses[1].error->code, make_error_code(Errc::not_found));

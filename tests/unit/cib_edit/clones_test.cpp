@@ -65,7 +65,7 @@ TEST_F(Clones, TakesItOutAgainWithTheConstraintsOfTheClone) {
   ASSERT_TRUE(constrained) << constrained.error().context;
   const auto change = unclone(cib_, "VIP");
   must_apply(cib_, change);
-  EXPECT_EQ(change->messages, Words{"Removing Constraint - where"});
+  EXPECT_EQ(change->messages, Strings{"Removing Constraint - where"});
   EXPECT_THAT(part(cib_, "resources"), HasSubstr("<resources><primitive id=\"VIP\""));
   EXPECT_THAT(cib_.compact_text(), Not(HasSubstr("where")));
 }

@@ -8,8 +8,8 @@
 namespace mainstay::controller {
 namespace {
 
-OrderedAction ordered(const std::string& task, const std::string& resource, Duration interval) {
-  OrderedAction action;
+DispatchedAction ordered(const std::string& task, const std::string& resource, Duration interval) {
+  DispatchedAction action;
   action.key = "1:1:0:" + task + resource;  // It expects the exit code 0.
   action.task = task;
   action.resource = resource;
@@ -260,7 +260,7 @@ TEST(LocalOperations, AnUnknownOutcomeMeansNothing) {
 
 TEST(LocalOperations, ToleratesAsManyTimeoutsInARowAsItIsTold) {
   LocalOperations local;
-  OrderedAction monitor = ordered("monitor", "A", kInterval);
+  DispatchedAction monitor = ordered("monitor", "A", kInterval);
   monitor.meta["monitor-tolerance"] = "3";
   std::vector<Effect> effects;
   TimePoint now{Duration{1'000}};
@@ -275,7 +275,7 @@ TEST(LocalOperations, ToleratesAsManyTimeoutsInARowAsItIsTold) {
   };
   EXPECT_FALSE(run(true));
   EXPECT_TRUE(std::any_of(effects.begin(), effects.end(), [](const Effect& effect) {
-    return std::holds_alternative<Note>(effect);
+    return std::holds_alternative<Log>(effect);
   }));
   EXPECT_FALSE(run(true));
   EXPECT_FALSE(run(false));  // not in a row
@@ -289,7 +289,7 @@ TEST(LocalOperations, ToleratesAsManyTimeoutsInARowAsItIsTold) {
 
 TEST(LocalOperations, OtherFailuresAreNeverTolerated) {
   LocalOperations local;
-  OrderedAction monitor = ordered("monitor", "A", kInterval);
+  DispatchedAction monitor = ordered("monitor", "A", kInterval);
   monitor.meta["monitor-tolerance"] = "3";
   std::vector<Effect> effects;
   const TimePoint now{Duration{1'000}};
@@ -301,7 +301,7 @@ TEST(LocalOperations, OtherFailuresAreNeverTolerated) {
 
 TEST(LocalOperations, AMonitorThatIsToBeginLaterKeepsItsPhaseAndTellsItsFirstResult) {
   LocalOperations local;
-  OrderedAction monitor = ordered("monitor", "A", kInterval);
+  DispatchedAction monitor = ordered("monitor", "A", kInterval);
   monitor.meta["start-delay"] = "7000";
   const TimePoint now{Duration{1'000}};
   const auto ordered_later = local.order(monitor, now);
@@ -318,7 +318,7 @@ TEST(LocalOperations, AMonitorThatIsToBeginLaterKeepsItsPhaseAndTellsItsFirstRes
 
 TEST(LocalOperations, AStartThatIsToBeginLaterIsWaitedFor) {
   LocalOperations local;
-  OrderedAction start = ordered("start", "A", Duration{0});
+  DispatchedAction start = ordered("start", "A", Duration{0});
   start.meta["start-delay"] = "3000";
   const auto armed = std::get<ArmTimer>(local.order(start, TimePoint{}).back());
   EXPECT_EQ(armed.due, TimePoint{Duration{3'000}});
@@ -336,7 +336,7 @@ TEST(LocalOperations, SaysThatAMonitorComesNearItsTimeout) {
   slow.took = Duration{19'000};
   EXPECT_FALSE(monitored.local.finished(slow, monitored.now, effects));
   EXPECT_TRUE(std::any_of(effects.begin(), effects.end(), [](const Effect& effect) {
-    const auto* note = std::get_if<Note>(&effect);
+    const auto* note = std::get_if<Log>(&effect);
     return note != nullptr && note->level == LogLevel::warning;
   }));
 }

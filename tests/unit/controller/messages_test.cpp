@@ -11,7 +11,7 @@
 namespace mainstay::controller {
 namespace {
 
-OrderedAction action() {
+DispatchedAction action() {
   return {.key = "3:1:0:uuid",
           .node = "node1",
           .resource = "VIP",
@@ -57,7 +57,7 @@ TEST(Messages, EveryFieldOfAResultComesBack) {
 
 TEST(Messages, TheEndOfARoundComesBack) {
   EXPECT_EQ(round_trip(EndRound{7}).ballot, 7U);
-  round_trip(Echo{});
+  round_trip(Barrier{});
   round_trip(Returned{true});
 }
 
@@ -66,12 +66,12 @@ TEST(Messages, OffersEditsFactsAndReportsComeBack) {
                                        .view = ~0ULL,
                                        .name = "node1",
                                        .session = "x",
-                                       .standing = {2, 1},
+                                       .seniority = {2, 1},
                                        .quorate = true,
                                        .version = {1, 2, 3},
                                        .state_digest = 1ULL << 63U});
   EXPECT_EQ(offer.view, ~0ULL);
-  EXPECT_EQ(offer.standing, (std::vector<std::uint32_t>{2, 1}));
+  EXPECT_EQ(offer.seniority, (std::vector<std::uint32_t>{2, 1}));
   EXPECT_EQ(offer.version, (cib::Version{1, 2, 3}));
   EXPECT_EQ(offer.state_digest, 1ULL << 63U);
   const cib::Edit edit{.kind = cib::Edit::Kind::set_attributes,
@@ -90,9 +90,9 @@ TEST(Messages, OffersEditsFactsAndReportsComeBack) {
   EXPECT_EQ(set.value, "100 \xff");
   EXPECT_EQ(round_trip(NodeAttribute{"node2", "pingd", std::nullopt}).value, std::nullopt);
   EXPECT_EQ(round_trip(Stored{{0, 12, 3}}).version, (cib::Version{0, 12, 3}));
-  const Facts facts{
+  const QuorumInfo quorum_info{
       .dc = 1, .quorate = true, .hosts = {{1, "a"}}, .configured = {{1, "a"}, {2, "b"}}};
-  EXPECT_EQ(round_trip(facts), facts);
+  EXPECT_EQ(round_trip(quorum_info), quorum_info);
   const PlanReport report{.position = 9, .idle = true, .blocked = {"node2 must be fenced"}};
   EXPECT_EQ(round_trip(report), report);
 }
@@ -102,7 +102,7 @@ TEST(Messages, TheFirstReleaseIsSpokenToInItsOwnForm) {
               .view = 4,
               .name = "node1",
               .session = "x",
-              .standing = {2, 1},
+              .seniority = {2, 1},
               .quorate = true,
               .version = {1, 2, 3},
               .state_digest = 9};
@@ -151,7 +151,7 @@ TEST(Messages, AnotherWireVersionIsRefusedWithAReason) {
 }
 
 std::vector<Envelope> packable_messages() {
-  OrderedAction with_own = action();
+  DispatchedAction with_own = action();
   with_own.own_parameters = {"ip"};
   const WallTime sent{Duration{1'700'000'000'123}};
   return {{"s/1", sent, RunActions{{action(), with_own}, {{"key", "reason"}}}},
@@ -178,8 +178,9 @@ TEST(PackedMessages, KeepEveryFieldAndTheirOrder) {
 
 /// Members of later releases must read these bytes.
 TEST(PackedMessages, HaveAFixedLayout) {
-  const OrderedAction small{"K",           "N", "R",          "T",     {"S", "P", "Y"}, Duration{3},
-                            Duration{129}, "F", {{"p", "q"}}, {{"o"}}, {{"m", "n"}}};
+  const DispatchedAction small{"K",         "N",           "R", "T",          {"S", "P", "Y"},
+                               Duration{3}, Duration{129}, "F", {{"p", "q"}}, {{"o"}},
+                               {{"m", "n"}}};
   const OperationResult result{
       small,       4,    7,           model::OperationStatus::cancelled, "E", Duration{5},
       Duration{6}, true, {{"r", "s"}}};

@@ -39,7 +39,7 @@ class Planning : public ::testing::Test {
   }
   void publish_facts() {
     const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}};
-    ASSERT_TRUE(replica_.apply(Facts{1, true, nodes, nodes}, {}));
+    ASSERT_TRUE(replica_.apply(QuorumInfo{1, true, nodes, nodes}, {}));
   }
   /// Applies the changes that the test has made to `cib_`.
   void configure() {
@@ -90,7 +90,7 @@ class Planning : public ::testing::Test {
   Texts settle() {
     Texts changes;
     for (plan(); !replica_.in_flight().empty();) {
-      const OrderedAction action = replica_.in_flight().begin()->second;
+      const DispatchedAction action = replica_.in_flight().begin()->second;
       if (changes_state(action.task)) {
         changes.push_back(describe(action));
       }
@@ -109,7 +109,7 @@ class Planning : public ::testing::Test {
     const auto name = [this](const model::GraphAction& action) {
       return formatted("{}:1:{}:dc", ++calls_, action.expected_rc);
     };
-    for (const auto& [action, key] : transition_.take_ready(Room(99, 99, {}), name)) {
+    for (const auto& [action, key] : transition_.take_ready(ActionBudget(99, 99, {}), name)) {
       begun.push_back(describe(*action));
       actions.actions.push_back({.key = key,
                                  .node = action->node,
@@ -123,7 +123,7 @@ class Planning : public ::testing::Test {
     replica_.apply(actions, {});
     return begun;
   }
-  int run(const OrderedAction& action) {
+  int run(const DispatchedAction& action) {
     int& state =
         states_.try_emplace(action.resource + action.node, model::kOcfNotRunning).first->second;
     if (changes_state(action.task)) {
@@ -357,12 +357,12 @@ TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
   const auto ready = [&](const InFlight& in_flight) {
     auto plan = make_plan(real_planner(), document, in_flight, {}, {}, {});
     Texts names;
-    plan->take_ready(Room(9, 9, in_flight), [&](const model::GraphAction& action) {
+    plan->take_ready(ActionBudget(9, 9, in_flight), [&](const model::GraphAction& action) {
       return names.emplace_back(describe(action));
     });
     return names;
   };
-  OrderedAction demote;
+  DispatchedAction demote;
   demote.key = "k";
   demote.node = "node1";
   demote.resource = "DB";

@@ -20,7 +20,7 @@ class RemoteReplica : public ::testing::Test {
   RemoteReplica() {
     replica_.admit({{1, {"node1", "s"}}, {2, {"node2", "s"}}}, {1, 2}, kLevel, {});
     const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}};
-    EXPECT_TRUE(replica_.apply(Facts{1, true, nodes, nodes}, {}));
+    EXPECT_TRUE(replica_.apply(QuorumInfo{1, true, nodes, nodes}, {}));
     replica_.learn_of_idle_remotes({{"far", ""}});
     run("start", "far", "node2");
   }
@@ -28,7 +28,7 @@ class RemoteReplica : public ::testing::Test {
   /// The task is also the action's key.
   void run(const std::string& task, const std::string& resource, const std::string& node,
            const model::Values& meta = {}) {
-    OrderedAction action;
+    DispatchedAction action;
     action.key = action.task = task;
     action.node = node;
     action.resource = resource;

@@ -56,8 +56,8 @@ TEST(Replica, KnowsNoKeysBesideAnEarlierRelease) {
   EXPECT_FALSE(replica.apply(creation("A", "key"), {}));  // as that one does
 }
 
-OrderedAction action_of_node1(const std::string& task) {
-  OrderedAction action;
+DispatchedAction action_of_node1(const std::string& task) {
+  DispatchedAction action;
   action.key = "1:1:0:dc";
   action.node = "node1";
   action.resource = "A";
@@ -68,7 +68,7 @@ OrderedAction action_of_node1(const std::string& task) {
 }
 
 TEST(Replica, KeepsTheFullHistoryOnlyWhileEveryMemberCan) {
-  const OrderedAction start = action_of_node1("start");
+  const DispatchedAction start = action_of_node1("start");
   EXPECT_TRUE(record_of(start, kLevel).complete);
   EXPECT_FALSE(record_of(start, 0).complete);
   Replica replica = at_level(kLevel);
@@ -93,7 +93,7 @@ TEST(Replica, AReportedResultKeepsItsAgentButNotItsTask) {
 
 TEST(Replica, ALostCancellationIsNoFailure) {
   Replica replica = at_level(kLevel);
-  const OrderedAction cancel = action_of_node1("cancel");
+  const DispatchedAction cancel = action_of_node1("cancel");
   replica.apply(RunActions{{cancel}}, {});
   replica.apply(OperationLost{cancel.key}, {});
   EXPECT_TRUE(replica.in_flight().empty());
@@ -121,7 +121,7 @@ TEST(Replica, MarksTheTargetOfAForgottenMigrationOnlyIfItCanBeProbed) {
     replica.admit({{1, {"node1", "s"}}, {2, {"node2", "s"}}, {3, {"node3", "s"}}}, {1, 2, 3},
                   kLevel, {});
     const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}, {3, "node3"}};
-    ASSERT_TRUE(replica.apply(Facts{1, true, nodes, nodes}, {}));
+    ASSERT_TRUE(replica.apply(QuorumInfo{1, true, nodes, nodes}, {}));
     OperationResult result;
     result.action = action_of_node1("migrate_to");
     result.action.meta = {{"migrate_source", "node1"}, {"migrate_target", "node2"}};
@@ -149,7 +149,7 @@ TEST(Replica, RequestsFabricFencingOfASuspectThatIsNotKnownToBeCutOff) {
   replica.admit({{1, {"node1", "s"}}, {2, {"node2", "s"}}, {3, {"node3", "s"}}}, {1, 2, 3}, kLevel,
                 {});
   const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}, {3, "node3"}};
-  ASSERT_TRUE(replica.apply(Facts{1, true, nodes, nodes}, {}));
+  ASSERT_TRUE(replica.apply(QuorumInfo{1, true, nodes, nodes}, {}));
   replica.learn_of_fencings({"node2"}, {"node2", "node3"});
   EXPECT_FALSE(replica.attributes().value("node2", "terminate"));
   EXPECT_EQ(replica.attributes().value("node3", "terminate"), "true");
@@ -159,7 +159,7 @@ TEST(Replica, RequestsFabricFencingOfASuspectThatIsNotKnownToBeCutOff) {
 TEST(Replica, RecordsALostOperationWithTheTextOfEarlierReleases) {
   Replica replica = at_level(kLevel);
   ASSERT_TRUE(replica.apply(creation("A", ""), {}));
-  const OrderedAction start = action_of_node1("start");
+  const DispatchedAction start = action_of_node1("start");
   replica.apply(RunActions{{start}}, {});
   replica.apply(OperationLost{start.key}, {});
   EXPECT_NE(replica.document().text().find(R"(exit-reason="no answer from node1")"),
@@ -168,7 +168,7 @@ TEST(Replica, RecordsALostOperationWithTheTextOfEarlierReleases) {
 
 TEST(Replica, RecordsALostFencingExecutorWithTheTextOfEarlierReleases) {
   Replica replica = at_level(kLevel);
-  replica.apply(FenceAsked{"id", "node2", "reboot", "client", "node1"});
+  replica.apply(FenceRequested{"id", "node2", "reboot", "client", "node1"});
   ASSERT_TRUE(replica.apply(
       FenceStep{"id", 0, {.device = "bmc", .action = "reboot", .executor = "node1"}}));
   replica.depart({1});

@@ -8,11 +8,11 @@ namespace {
 
 using Ids = std::vector<std::uint32_t>;
 
-Offer offer(std::uint64_t digest, std::uint64_t epoch, Ids standing = {}, bool quorate = false) {
+Offer offer(std::uint64_t digest, std::uint64_t epoch, Ids seniority = {}, bool quorate = false) {
   Offer made;
   made.name = "n";
   made.session = "s" + std::to_string(digest);
-  made.standing = std::move(standing);
+  made.seniority = std::move(seniority);
   made.quorate = quorate;
   made.version = {0, epoch, 0};
   made.state_digest = digest;
@@ -36,7 +36,7 @@ TEST(SyncRound, AFreshClusterTakesTheNewestConfiguration) {
   const SyncResult result = round.decide();
   EXPECT_EQ(result.winners, Ids{2});
   EXPECT_EQ(result.sender, 2U);
-  EXPECT_EQ(result.standing, (Ids{1, 2, 3}));
+  EXPECT_EQ(result.seniority, (Ids{1, 2, 3}));
   EXPECT_EQ(result.joiners.size(), 3U);
 }
 
@@ -86,7 +86,7 @@ TEST(SyncRound, QuorumBeatsANewerConfiguration) {
   const SyncResult result = round.decide();
   EXPECT_EQ(result.winners, (Ids{2, 3}));
   EXPECT_EQ(result.sender, 3U);
-  EXPECT_EQ(result.standing, (Ids{3, 2, 1}));
+  EXPECT_EQ(result.seniority, (Ids{3, 2, 1}));
   ASSERT_EQ(result.joiners.size(), 1U);
   EXPECT_TRUE(result.joiners.contains(1));
 }
@@ -129,7 +129,7 @@ TEST(SyncRound, AMemberThatCameBackUnnoticedStartsAnew) {
   round.add(1, offer(1, 7, {2, 1}, true));
   round.add(2, offer(9, 7));
   const SyncResult result = round.decide();
-  EXPECT_EQ(result.standing, (Ids{1, 2}));
+  EXPECT_EQ(result.seniority, (Ids{1, 2}));
   EXPECT_TRUE(result.joiners.contains(2));
   EXPECT_FALSE(result.joiners.contains(1));
 }

@@ -24,8 +24,8 @@ GraphAction graph_action(int id, const std::string& task, const std::string& res
   return action;
 }
 
-OrderedAction running(const std::string& task, const std::string& resource) {
-  OrderedAction action;
+DispatchedAction running(const std::string& task, const std::string& resource) {
+  DispatchedAction action;
   action.key = "old " + task + " " + resource;
   action.task = task;
   action.resource = resource;
@@ -33,10 +33,12 @@ OrderedAction running(const std::string& task, const std::string& resource) {
   return action;
 }
 
-std::vector<std::string> take(Transition& transition, Room room = Room(100, 100, {})) {
+std::vector<std::string> take(Transition& transition,
+                              ActionBudget budget = ActionBudget(100, 100, {})) {
   std::vector<std::string> names;
-  for (const auto& dispatch : transition.take_ready(
-           std::move(room), [](const GraphAction& action) { return std::to_string(action.id); })) {
+  for (const auto& dispatch :
+       transition.take_ready(std::move(budget),
+                             [](const GraphAction& action) { return std::to_string(action.id); })) {
     names.push_back(describe(*dispatch.action));
   }
   return names;
@@ -68,7 +70,7 @@ TEST(Transition, CanHandOutAllButStartsAndPromotions) {
                          .recheck_at = {}},
                         {});
   const auto taken = transition.take_ready(
-      Room(9, 9, {}), [](const GraphAction& action) { return action.resource; },
+      ActionBudget(9, 9, {}), [](const GraphAction& action) { return action.resource; },
       Transition::Only::no_starts);
   ASSERT_EQ(taken.size(), 1U);
   EXPECT_EQ(taken[0].key, "C");
@@ -195,7 +197,7 @@ TEST(Transition, AStartInFlightIsNotTheOneAfterAStop) {
 }
 
 TEST(Transition, OtherParametersAreOtherWork) {
-  OrderedAction start = running("start", "A");
+  DispatchedAction start = running("start", "A");
   start.parameters = {{"ip", "10.0.0.1"}};
   Transition transition({.actions = {graph_action(1, "start", "A")},
                          .decisions = {},
@@ -245,10 +247,10 @@ TEST(Transition, TheMostUrgentGoesFirstAndRoomIsPerNode) {
   Transition transition({.actions = actions, .decisions = {}, .warnings = {}, .recheck_at = {}},
                         {});
   const InFlight busy{{"k", running("start", "X")}};
-  EXPECT_THAT(take(transition, Room(100, 2, busy)),
+  EXPECT_THAT(take(transition, ActionBudget(100, 2, busy)),
               ElementsAre("start B on node1", "start D on node2"));
-  EXPECT_THAT(take(transition, Room(2, 100, busy)), ElementsAre("start A on node1"));
-  EXPECT_THAT(take(transition, Room(1, 100, busy)), IsEmpty());
+  EXPECT_THAT(take(transition, ActionBudget(2, 100, busy)), ElementsAre("start A on node1"));
+  EXPECT_THAT(take(transition, ActionBudget(1, 100, busy)), IsEmpty());
   EXPECT_FALSE(transition.ended());
 }
 
@@ -279,7 +281,7 @@ TEST(Transition, PromotesAndShutsDownOnlyAfterTheProbes) {
 }
 
 TEST(Transition, KeepsTheTargetOfARunningMigration) {
-  OrderedAction migration = running("migrate_to", "VM");
+  DispatchedAction migration = running("migrate_to", "VM");
   migration.meta["migrate_target"] = "node2";
   GraphAction elsewhere = graph_action(1, "migrate_to", "VM");
   elsewhere.meta["migrate_target"] = "node3";

@@ -101,7 +101,7 @@ class Recording {
   std::string text_;
 };
 
-OrderedAction full_action() {
+DispatchedAction full_action() {
   return {"1:2:0:dc",  "node1",   "A",          "start", {"ocf", "p", "T"}, Duration{3},
           Duration{4}, "restart", {{"p", "q"}}, {{"p"}}, {{"m", "n"}}};
 }
@@ -172,7 +172,7 @@ std::vector<Message> cluster_messages() {
           EditCib{},
           EditCib{1, full_change(), origin, "once"},
           SwapCib{1, "<cib/>", origin},
-          RunActions{{OrderedAction{}}},
+          RunActions{{DispatchedAction{}}},
           RunActions{{full_action()}, {{"key", "reason"}}},
           OperationResult{},
           OperationResult{.action = {}, .exit_reason = {}, .kinds = model::ParameterKinds{}},
@@ -191,18 +191,18 @@ std::vector<Message> cluster_messages() {
           NodeAttribute{"node1", "name", "\xff", 1, true, Duration{2}},
           ShutdownNode{},
           Leaving{},
-          Facts{},
-          Facts{1, true, {{1, "node1"}}, {{2, "node2"}}, 3},
+          QuorumInfo{},
+          QuorumInfo{1, true, {{1, "node1"}}, {{2, "node2"}}, 3},
           PlanReport{1, true, {"blocked"}},
           GiveUp{1},
           GiveUp{1, true},
           Stored{},
           Stored{{1, 2, 3}, 4, "error"},
           EndRound{1},
-          Echo{},
-          Echo{1},
-          FenceAsked{},
-          FenceAsked{"id", "node2", "off", "client", "node1", {Duration{1}, Duration{2}, true}},
+          Barrier{},
+          Barrier{1},
+          FenceRequested{},
+          FenceRequested{"id", "node2", "off", "client", "node1", {Duration{1}, Duration{2}, true}},
           FenceStep{},
           FenceStep{"id", 1, full_attempt("watchdog", fencing::DeviceKind::agent)},
           FenceStep{"id", 1, full_attempt("watchdog", fencing::DeviceKind::watchdog)},
@@ -261,9 +261,9 @@ Replica busy_replica(int level) {
   replica.admit({{1, {"node1", "s1"}}, {2, {"node2", "s2"}}, {3, {"node3", "s3"}}}, {2, 1, 3},
                 level, {}, {{1, full_restart_record()}});
   replica.depart({3});
-  EXPECT_TRUE(replica.apply(Facts{2, true, nodes, nodes, 4}, kSent));
+  EXPECT_TRUE(replica.apply(QuorumInfo{2, true, nodes, nodes, 4}, kSent));
   EXPECT_TRUE(replica.apply(EditCib{.change = {}, .origin = {}, .once = "once"}, kSent));
-  OrderedAction connection = full_action();
+  DispatchedAction connection = full_action();
   connection.key = "2:2:0:dc";
   connection.resource = "far2";
   connection.agent = {"ocf", "pacemaker", "remote"};
@@ -272,9 +272,9 @@ Replica busy_replica(int level) {
   replica.apply(NodeAttribute{"node1", "private", "1", 0, true});
   replica.apply(NodeAttribute{"node1", "dampened", "1", 0, false, Duration{5}});
   replica.apply(NodeAttribute{"node2", "dampened", std::nullopt, 0, false, Duration{5}});
-  replica.apply(FenceAsked{"old", "node3", "off", "client", "node1"});
+  replica.apply(FenceRequested{"old", "node3", "off", "client", "node1"});
   replica.apply(FenceEnded{"old", {.target = "node3", .action = "off"}}, kSent);
-  replica.apply(FenceAsked{"new", "node3", "off", "client", "node1"});
+  replica.apply(FenceRequested{"new", "node3", "off", "client", "node1"});
   replica.apply(PlanReport{1, false, {"blocked"}});
   return replica;
 }

@@ -63,7 +63,7 @@ std::string mon_xml_of(const test::Elements& states, const test::NvPairs& attrib
 
 std::string verdict_on(const test::Elements& states, const test::NvPairs& attribute = {}) {
   return shown(states, attribute, [](const StatusView& view) {
-    const MonVerdict verdict = mon_verdict(view);
+    const MonSummary verdict = mon_summary(view);
     return (verdict.is_well ? "0 " : "1 ") + verdict.text;
   });
 }
