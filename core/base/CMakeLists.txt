@@ -8,7 +8,8 @@ target_link_libraries(mainstay_base PUBLIC nlohmann_json::nlohmann_json Boost::h
 # Of fmt the declarations only: format.cpp compiles the library.
 target_include_directories(mainstay_base SYSTEM PUBLIC $<TARGET_PROPERTY:fmt::fmt-header-only,INTERFACE_INCLUDE_DIRECTORIES>)
 # Alone, so that only programs with a command line of ours carry it.
-set_source_files_properties(command_line.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -O1)
+set_source_files_properties(command_line.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON
+  COMPILE_OPTIONS $<$<NOT:$<BOOL:${MAINSTAY_DEMO}>>:-O1>)
 target_include_directories(mainstay_base SYSTEM PRIVATE $<TARGET_PROPERTY:CLI11::CLI11,INTERFACE_INCLUDE_DIRECTORIES>)
 # Alone, as packages of another kind have another directory.
 set_source_files_properties(libexec.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
