@@ -5,6 +5,7 @@
 All mutants are compiled at once. Each runs the tests that reach it until one fails: the unit tests, and then the quickest.
 Exits with 1 if less than the goal is detected."""
 import argparse
+import atexit
 import concurrent.futures
 import contextlib
 import dataclasses
@@ -43,6 +44,14 @@ def passes(test: suite.Test, variables: dict[str, str], timeout: float) -> bool:
         finally:
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(process.pid, signal.SIGKILL)
+
+
+def kill_leftovers(copy: pathlib.Path) -> None:
+    """An agent host has its own process group, so it can outlive a test that was killed."""
+    for program in pathlib.Path("/proc").glob("[0-9]*/exe"):
+        with contextlib.suppress(OSError):
+            if program.readlink().is_relative_to(copy):
+                os.kill(int(program.parent.name), signal.SIGKILL)
 
 
 def baseline_of(test: suite.Test) -> Baseline:
@@ -84,6 +93,7 @@ def main() -> None:
                   for mutant in mutants.find(path, (source_copy.SOURCE / path).read_text(), options.seed)]
     sample = sorted(everything, key=lambda mutant: mutant.name)[:options.count]
     tests = suite.tests(build(sample, options.copy.resolve()), options.scenarios)
+    atexit.register(kill_leftovers, options.copy.resolve())
     chosen = [number for number, mutant in enumerate(sample) if not options.names or mutant.name in options.names]
     reasons = dict(line.split(" ", 1) for line in SURVIVORS.read_text().splitlines() if line and not line.startswith("#"))
     detected = 0

@@ -3,6 +3,8 @@
 // MAINSTAY_MUTANT is the number of the mutant. Each process appends the numbers that it reaches to
 // the file MAINSTAY_REACHED, if that is set.
 #pragma once
+// The copy is built with -Werror, and these templates compare signed with unsigned values.
+#pragma GCC system_header
 
 #include <array>
 #include <atomic>
