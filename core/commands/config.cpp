@@ -76,7 +76,7 @@ void read_secrets(Reads& reads) {
     }
   }
   if (failure) {
-    reads.emplace(kSecrets, fail_errno("cannot list " + directory.string(), failure.value()));
+    reads.emplace(kSecrets, fail_errno("cannot read " + directory.string(), failure.value()));
   }
 }
 
@@ -95,7 +95,7 @@ Status add_node_files(Files& files) {
                content.error().code == Errc::limit_exceeded) {
       print_warning("the backup is incomplete: " + content.error().context);
     } else if (is_read_error(content.error())) {
-      return within("cannot create the backup", content.error());
+      return content.error();
     }
   }
   return Done{};

@@ -47,7 +47,7 @@ ERROR_CALLS = {"fail": (1, ""), "fail_errno": (0, f": {VARIABLE}"), "within": (0
 INDIRECT_ERRORS = {"cib/parse.cpp": (), "cib/check_text.cpp": (), "controller/clients/clients.cpp": ("answer_stored", "lost")}
 # No command prints these errors: they only end a loop, or go into a log field.
 NOT_ERRORS = {"interrupted", "the change was not applied", "the resource was not deleted", "chown: …", "inotify: …", "WDIOC_KEEPALIVE: …",
-              "… timed out"}
+              "… timed out", "this node has no secret for remote nodes"}
 # An error includes its remedy if it has a second sentence that is not a mere statement, gives an instruction, or names the valid input.
 REMEDY = re.compile(r"\. (?!The |It |This |An? )[A-Z]|[,;] (use|try|see|please|you should) |--force|allowed (options|values) are"
                     r"|: expected |^(this command|'[^']*'|--\S+) (requires|must) ")
