@@ -19,8 +19,8 @@ def run(*command: str, cwd: pathlib.Path | None = None, stdin: str | None = None
 def build(copy: pathlib.Path, changed: dict[str, str], targets: list[str]) -> pathlib.Path:
     """`changed` has the texts that differ from the sources, by path. Returns the build directory.
 
-    The copy has the layout of a clone and the compiler options of ./test, so that ccache can reuse the objects of that build. Only files
-    whose text changes get a new time, so only those are built again."""
+    The copy has the layout of a clone and the compiler options of ./test, so that ccache can reuse the objects that have no precompiled
+    header. Only files whose text changes get a new time, so only those are built again."""
     listed = run("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", cwd=SOURCE).split("\0")
     copy.mkdir(parents=True, exist_ok=True)
     run("rsync", "--links", "--perms", "--checksum", "--ignore-missing-args", "--from0", "--files-from=-", f"{SOURCE}/", str(copy),
