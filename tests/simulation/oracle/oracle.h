@@ -52,7 +52,7 @@ class Oracle {
   /// A member has received the result of an action.
   void on_recorded(const model::ResourceEvent& result);
   void on_fenced(const Node& node);
-  /// The daemon has exited gracefully for a restart.
+  /// The daemon exits gracefully for a restart.
   void on_hand_over(const Node& node);
   /// The command has exited with status 0 and without a warning.
   void on_acknowledged(const Node& node, const Args& args);

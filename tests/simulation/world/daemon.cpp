@@ -195,6 +195,9 @@ void Daemon::terminate() {
 }
 
 void Daemon::exit(int status) {
+  if (status == 0 && machine_.is_restarting()) {
+    world_.oracle.on_hand_over(machine_);  // Its agent hosts still run.
+  }
   world_.links.close_all(machine_, true);
   role_.reset();
   node_.reset();

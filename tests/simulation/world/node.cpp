@@ -288,9 +288,6 @@ void Node::crash_daemon() {
 void Node::daemon_exited() {
   world_.trace("{}: mainstayd exits", name);
   wanted_ = wanted_ && is_restarting_;
-  if (wanted_) {
-    world_.oracle.on_hand_over(*this);
-  }
   end_daemon();
   world_.loop.after(world_.random.milliseconds(20, 300), [this] { start_units(); });
 }

@@ -113,6 +113,7 @@ class Node {
   void crash_daemon();
   /// The daemon has exited with status 0.
   void daemon_exited();
+  bool is_restarting() const { return is_restarting_ && wanted_; }
   bool is_enabled() const { return wanted_; }
   /// What `systemctl list-jobs` prints.
   std::string jobs() const;
