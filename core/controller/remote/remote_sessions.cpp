@@ -106,14 +106,20 @@ void RemoteSessions::review(const std::string& name) {
   }
 }
 
+std::string RemoteSessions::why_closed(const RemoteNode& remote) const {
+  if (!may_use(node_.replica(), remote, true)) {
+    return "its host " + remote.host + " has left the cluster";
+  }
+  return may_use(node_.replica(), remote, controls_) ? "the connection was closed"
+                                                     : "this partition has no quorum";
+}
+
 /// A fault is broadcast only when it differs from the last one of this round.
 void RemoteSessions::report_failure(const std::string& name, Peer& peer) {
   const RemoteNode& remote = node_.remotes().all().at(name);
   if (!peer.failure && remote.is_held_by(node_.self().name) && !peer.broadcast &&
       has_reached(peer.not_before, name)) {
-    const bool has_control = may_use(node_.replica(), remote, controls_);
-    peer.failure = {name, peer.round, LinkFault::closed,
-                    has_control ? "the connection was closed" : "this partition has no quorum"};
+    peer.failure = {name, peer.round, LinkFault::closed, why_closed(remote)};
   }
   const auto failure = std::exchange(peer.failure, std::nullopt);
   if (failure && (remote.is_active() || failure->fault == LinkFault::rejected) &&

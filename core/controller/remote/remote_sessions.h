@@ -68,6 +68,7 @@ class RemoteSessions {
   bool is_wanted(const std::string& name, const RemoteNode& remote) const;
   TimePoint next_attempt(const std::string& name, const Peer& peer) const;
   bool has_reached(TimePoint due, const std::string& name);
+  std::string why_closed(const RemoteNode& remote) const;
   void report_failure(const std::string& name, Peer& peer);
   void close(Peer& peer);
   void pause(const std::string& name);
