@@ -372,7 +372,6 @@ class AgentExecutor::Engine {
                  .watched = last->watched};
       return true;
     }
-    job->attempts = 0;
     job->timed_out = job->suspect = false;
     job->output.clear();
     send_to(script_host(job->request.agent), job);
@@ -426,7 +425,6 @@ class AgentExecutor::Engine {
     if (auto next = started_.after_adoption(job->request, verdict.status, verdict.exit_code)) {
       job->request = std::move(*next);
       job->request.agent = job->agent;
-      job->attempts = 0;
       activate(job);
       return;
     }
@@ -475,7 +473,6 @@ class AgentExecutor::Engine {
     started_.forget(job->request.resource);
     job->request = std::move(*job->asked);
     job->asked.reset();
-    job->attempts = 0;
     activate(job);
   }
 

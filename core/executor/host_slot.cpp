@@ -70,6 +70,7 @@ HostSlot::~HostSlot() {
 }
 
 void HostSlot::submit(JobPtr job) {
+  job->attempts = 0;
   waiting_.push_back(std::move(job));
   pump();
 }
