@@ -58,9 +58,14 @@ class Run {
  private:
   bool has_failed() const { return world_.oracle.violation().has_value(); }
 
-  /// Each notification of each instance takes its own turn if only one action may run.
-  seconds recovery_timeout() const {
-    return world_.scenario.sets("batch-limit=1") ? 4 * kRecoveryTimeout : kRecoveryTimeout;
+  /// Each notification of each instance takes its own turn if only one action may run. Such a
+  /// recovery may take longer, as long as it makes progress.
+  bool is_overdue(TimePoint begin) const {
+    const TimePoint progress =
+        world_.scenario.sets("batch-limit=1")
+            ? std::clamp(world_.actions.last_begin(), begin, begin + 3 * kRecoveryTimeout)
+            : begin;
+    return world_.loop.now() > progress + kRecoveryTimeout;
   }
 
   void run_step(const Step& step) {
@@ -301,7 +306,7 @@ class Run {
       if (!defect) {
         return;
       }
-      if (world_.loop.now() > begin + recovery_timeout() || world_.plans.count() > last_plan) {
+      if (is_overdue(begin) || world_.plans.count() > last_plan) {
         report_lasting(*defect, " after all faults ended");
         return;
       }
@@ -319,14 +324,14 @@ class Run {
   }
 
   void recover_with_repairs() {
-    const TimePoint limit = world_.loop.now() + recovery_timeout();
+    const TimePoint begin = world_.loop.now();
     const std::size_t last_plan = world_.plans.count() + kMaxRecoveryPlans;
     while (!has_failed()) {
       const std::optional<Violation> defect = final_defect();
       if (!defect) {
         return;
       }
-      if (world_.loop.now() > limit || world_.plans.count() > last_plan) {
+      if (is_overdue(begin) || world_.plans.count() > last_plan) {
         report_lasting(*defect, " after all nodes were repaired");
         return;
       }

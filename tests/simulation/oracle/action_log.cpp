@@ -16,6 +16,7 @@ std::string Action::text() const {
 void ActionLog::on_begin(const Action& action) {
   std::erase_if(recent_, [this](const Action& each) { return each.end <= loop_.now(); });
   recent_.push_back(action);
+  last_begin_ = loop_.now();
   const bool succeeds = action.exit_code == model::kOcfOk;
   const bool finds_promoted = action.exit_code == model::kOcfRunningPromoted;
   // After a cleanup, a probe may find the service that a failed action has left behind.

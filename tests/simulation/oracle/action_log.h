@@ -35,6 +35,7 @@ class ActionLog {
   void on_killed(NodeId node, const std::string& instance);
 
   std::vector<Action> running() const;
+  TimePoint last_begin() const { return last_begin_; }
   /// The actions of the plan that have begun and change a state.
   const std::vector<Action>& begun_in(const Plan* plan) { return begun_[plan]; }
   bool was_demoted(const std::string& resource) const;
@@ -57,6 +58,7 @@ class ActionLog {
   using Placement = std::pair<NodeId, std::string>;  ///< A node and an instance.
 
   const EventLoop& loop_;
+  TimePoint last_begin_;
   std::vector<Action> recent_;
   std::map<const Plan*, std::vector<Action>> begun_;
   std::map<std::string, std::map<Placement, Progress>> progress_;

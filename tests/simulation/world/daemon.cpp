@@ -195,7 +195,8 @@ void Daemon::terminate() {
 }
 
 void Daemon::exit(int status) {
-  if (status == 0 && machine_.is_restarting()) {
+  // 0.1.0 takes a restart as a shutdown, which shutdown-escalation may end.
+  if (status == 0 && machine_.is_restarting() && level_ > 0) {
     world_.oracle.on_hand_over(machine_);  // Its agent hosts still run.
   }
   world_.links.close_all(machine_, true);
