@@ -150,6 +150,23 @@ TEST_F(SoleMember, ANodeWithManyAttributesSavesEachOneImmediately) {
   }
 }
 
+TEST_F(SoleMember, IgnoresTheQuorumInfoOfAnEarlierMembership) {
+  deliver_all();
+  const model::Node self{1, "node1"};
+  const model::Node other{2, "node2"};
+  const auto show = [&](std::uint64_t ring, const std::vector<model::Node>& hosts) {
+    handle(ViewChanged{{.ring_seq = ring,
+                        .quorate = true,
+                        .hosts = hosts,
+                        .members = {{self, 1}},
+                        .configured = hosts}});
+  };
+  show(2, {self, other});
+  show(3, {self});
+  deliver_all();
+  EXPECT_FALSE(cib_has("node2"));
+}
+
 TEST_F(SoleMember, ATransitionKeyEndsWithAUuid) {
   graph_.actions = {action_on("node1", "start")};
   deliver_all();

@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <pugixml.hpp>
+
 #include "core/base/format.h"
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
@@ -370,6 +372,97 @@ TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
   demote.agent = agent;
   EXPECT_THAT(ready({}), Contains("start A on node1"));
   EXPECT_THAT(ready({{"k", demote}}), Not(Contains("start A on node1")));
+}
+
+/// The transition of a scheduler that always returns these actions.
+Transition transition_of(std::vector<model::GraphAction> actions, const InFlight& in_flight = {}) {
+  model::TransitionGraph graph;
+  graph.actions = std::move(actions);
+  const Planner planner = [&](const cib::Document&, LocalTime) { return graph; };
+  return *make_plan(planner, test::Cib{}.document(), in_flight, {}, {}, {});
+}
+
+model::GraphAction planned(int id, const char* task, const char* resource, const char* node) {
+  model::GraphAction action;
+  action.id = id;
+  action.task = task;
+  action.resource = resource;
+  action.node = node;
+  action.agent = {"ocf", "heartbeat", "Dummy"};
+  return action;
+}
+
+DispatchedAction pending(const char* task, const char* resource, const char* node) {
+  DispatchedAction action;
+  action.key = "pending";
+  action.task = task;
+  action.resource = resource;
+  action.node = node;
+  action.agent = {"ocf", "heartbeat", "Dummy"};
+  return action;
+}
+
+Texts ready_tasks(Transition& transition) {
+  Texts tasks;
+  transition.take_ready(ActionBudget(9, 9, {}), [&](const model::GraphAction& action) {
+    return tasks.emplace_back(action.task + " " + action.resource);
+  });
+  return tasks;
+}
+
+TEST(Plan, DoesNotRepeatAMonitorInARestartedGuestThatTheResourceHasLeft) {
+  model::GraphAction connect = planned(2, "start", "guest", "node1");
+  connect.agent = {"ocf", "pacemaker", "remote"};
+  connect.meta["container"] = "machine";
+  model::GraphAction monitor = planned(3, "monitor", "A", "guest");
+  monitor.interval = Duration{10'000};
+
+  Transition restart = transition_of({planned(1, "start", "machine", "node1"), connect, monitor});
+  EXPECT_THAT(ready_tasks(restart), UnorderedElementsAre("start machine", "start guest"));
+  Transition reconnect = transition_of({connect, monitor});
+  EXPECT_THAT(ready_tasks(reconnect), UnorderedElementsAre("start guest", "monitor A"));
+}
+
+TEST(Plan, IsComputedAgainAfterTheDemotionThatHeldAnotherOfTheSameInstance) {
+  OperationResult result;
+  result.action = pending("demote", "DB:0", "node1");
+  EXPECT_TRUE(
+      transition_of({planned(1, "demote", "DB:0", "node1")}, {{result.action.key, result.action}})
+          .finish(result));
+
+  Transition transition =
+      transition_of({planned(1, "demote", "DB:0", "node1"), planned(2, "demote", "DB:0", "node2")},
+                    {{result.action.key, result.action}});
+  EXPECT_THAT(ready_tasks(transition), IsEmpty());
+  EXPECT_FALSE(transition.finish(result));
+}
+
+TEST(Plan, AssumesThatAResourceWasNotOnTheTargetOfItsLiveMigration) {
+  const test::Cib cib{.nodes = test::nodes(2), .resources = {test::primitive("A")}};
+  Replica replica(cib.document());
+  replica.admit({{1, {"node1", "s"}}, {2, {"node2", "s"}}}, {1, 2}, kLevel, {});
+  const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}};
+  ASSERT_TRUE(replica.apply(QuorumInfo{1, true, nodes, nodes}, {}));
+  std::string exit_code;
+  std::string digest;
+  const Planner planner = [&](const cib::Document& input, LocalTime) {
+    const pugi::xml_node probe =
+        input.root()
+            .select_node("//node_state[@uname='node2']//lrm_rsc_op[@operation='monitor']")
+            .node();
+    exit_code = probe.attribute("rc-code").value();
+    digest = probe.attribute("op-digest").value();
+    return model::TransitionGraph{};
+  };
+  DispatchedAction arrival = pending("migrate_from", "A", "node2");
+  ASSERT_TRUE(make_plan(planner, replica.document(), {{arrival.key, arrival}}, {}, {}, {}));
+  EXPECT_EQ(exit_code, std::to_string(model::kOcfNotRunning));
+
+  // With the digest of other parameters, the scheduler would restart the resource.
+  const std::string without_parameters = digest;
+  arrival.parameters = {{"size", "1"}};
+  ASSERT_TRUE(make_plan(planner, replica.document(), {{arrival.key, arrival}}, {}, {}, {}));
+  EXPECT_NE(digest, without_parameters);
 }
 
 }  // namespace
