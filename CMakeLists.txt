@@ -8,7 +8,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 
 option(MAINSTAY_COMPILE_TOGETHER "Compile several sources of a folder at once" ON)
-set(MAINSTAY_SOURCES_TOGETHER 10 CACHE STRING "How many: the more, the faster is all, and the slower is a change of one")
+set(MAINSTAY_SOURCES_TOGETHER 30 CACHE STRING "How many: the more, the faster is all, and the slower is a change of one")
 option(MAINSTAY_DEMO "Leave out the programs and plugins that ./demo does not run" OFF)
 option(MAINSTAY_WERROR "Treat warnings as errors" OFF)
 option(MAINSTAY_FUZZ "Build the fuzzers of tests/fuzz (needs clang)" OFF)

@@ -21,18 +21,18 @@ void indent(std::string& out, int level) {
 /// Attributes are most of a CIB, so a short one is appended in one piece. Returns false, without a
 /// change, if it is long or may need escaping.
 bool append_plain_attribute(std::string& out, const char* name, const char* value) {
-  static constexpr auto kPlain = [] {
+  static constexpr auto kUnescaped = [] {
     std::array<bool, 256> plain{};
     for (std::size_t byte = ' '; byte < plain.size(); ++byte) {
       plain[byte] = byte != '&' && byte != '<' && byte != '>' && byte != '"';
     }
     return plain;
   }();
-  constexpr std::size_t kLongest = 120;
-  std::array<char, kLongest + 4> text;
+  constexpr std::size_t kLongestValue = 120;
+  std::array<char, kLongestValue + 4> text;
   std::size_t size = 0;
   const auto copy = [&](const char* from) {
-    while (size < kLongest && kPlain[static_cast<unsigned char>(*from)]) {
+    while (size < kLongestValue && kUnescaped[static_cast<unsigned char>(*from)]) {
       text[size++] = *from++;
     }
     return *from == '\0';

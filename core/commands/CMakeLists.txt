@@ -8,3 +8,4 @@ mainstay_library(commands
           status.cpp status_monitoring.cpp status_query.cpp stonith.cpp stonith_devices.cpp uidgid.cpp view.cpp
   DEPENDS mainstay_procedures)
 target_compile_definitions(mainstay_commands PRIVATE MAINSTAY_VERSION="${PROJECT_VERSION}")
+mainstay_optimize_for_size(mainstay_commands)

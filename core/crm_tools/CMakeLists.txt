@@ -6,3 +6,4 @@ mainstay_library(crm_tools
           pacemaker_daemons.cpp pacemaker_version.cpp resource_agents.cpp resource_attributes.cpp resource_changes.cpp
           resource_failure.cpp resource_queries.cpp resource_text.cpp simulation_xml.cpp stonith_admin.cpp tool.cpp
   DEPENDS mainstay_commands)
+mainstay_optimize_for_size(mainstay_crm_tools)

@@ -5,3 +5,4 @@ mainstay_library(hosts
           this_host.cpp unit_state.cpp verbs.cpp
   DEPENDS mainstay_client mainstay_history mainstay_membership mainstay_api_transport mainstay_remote_key)
 mainstay_embed_script(mainstay_hosts orders.sh mainstay::cli orders_script)
+mainstay_optimize_for_size(mainstay_hosts)

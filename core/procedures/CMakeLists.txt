@@ -4,3 +4,4 @@ mainstay_library(procedures
           preflight.cpp resource_inspection.cpp rolling_reboot.cpp
   DEPENDS mainstay_hosts mainstay_agent_kit mainstay_operations mainstay_config_yaml)
 target_compile_definitions(mainstay_procedures PRIVATE MAINSTAY_VERSION="${PROJECT_VERSION}")
+mainstay_optimize_for_size(mainstay_procedures)

@@ -8,8 +8,6 @@
 namespace mainstay::cib {
 namespace {
 
-using test::primitive;
-
 /// Those of A to E that are relatives of `resource`.
 std::string relatives_of(const std::string& resource, const test::Cib& cib) {
   const Relations relations(cib.document());
@@ -30,8 +28,9 @@ test::Element set_of(const std::string& id, const std::string& first, const std:
 
 TEST(Relations, FollowGroupsAndConstraintsButNotToSiblings) {
   const test::Cib cib{
-      .resources = {test::clone("K", test::group("G", {primitive("A"), primitive("B")})),
-                    primitive("C"), primitive("D"), primitive("E")},
+      .resources = {test::clone("K",
+                                test::group("G", {test::primitive("A"), test::primitive("B")})),
+                    test::primitive("C"), test::primitive("D"), test::primitive("E")},
       .constraints = {test::order("o", "K", "C"), test::colocation("c", "D", "K")}};
   EXPECT_EQ(relatives_of("A:1", cib), "ABCD");
   EXPECT_EQ(relatives_of("C", cib), "ABC");
@@ -43,7 +42,8 @@ TEST(Relations, FollowGroupsAndConstraintsButNotToSiblings) {
 
 TEST(Relations, FollowSetsAndTags) {
   const test::Cib cib{
-      .resources = {primitive("A"), primitive("B"), primitive("C"), primitive("D"), primitive("E")},
+      .resources = {test::primitive("A"), test::primitive("B"), test::primitive("C"),
+                    test::primitive("D"), test::primitive("E")},
       .constraints = {test::Element(
           "rsc_order", {{"id", "o"}},
           {set_of("s1", "A", "B", "false"), set_of("s2", "C", "T", "true")})},
@@ -54,8 +54,8 @@ TEST(Relations, FollowSetsAndTags) {
 
 TEST(Relations, KnowThePartsOfABundle) {
   const test::Element bundle("bundle", {{"id", "box"}},
-                             {test::Element("podman", {{"image", "i"}}), primitive("B")});
-  const test::Cib cib{.resources = {primitive("A"), bundle},
+                             {test::Element("podman", {{"image", "i"}}), test::primitive("B")});
+  const test::Cib cib{.resources = {test::primitive("A"), bundle},
                       .constraints = {test::order("o", "A", "box")}};
   EXPECT_EQ(relatives_of("box-podman-0", cib), "AB");
 }
