@@ -56,8 +56,9 @@ bool is_waived(const Scenario& scenario, std::string_view promise) {
       scenario.sets("shutdown-lock=true")) {
     return true;
   }
-  // 0.1.0 cannot fence.
-  if (promise == "recovery" && scenario.sets("on-fail=fence") && scenario.sets("old-level=0")) {
+  // 0.1.0 cannot fence. A lost node may therefore return with a fence device that has moved.
+  if (promise == "recovery" && scenario.sets("old-level=0") &&
+      (scenario.sets("on-fail=fence") || scenario.sets("multiple-active=block"))) {
     return true;
   }
   // Such a resource also starts on a node that is still cut off from its data.
