@@ -196,8 +196,9 @@ endfunction()
 # One GoogleTest program; exit 77 of the program counts as skipped. COST: the seconds of one that takes long, since ctest
 # begins with those. ALONE: those of the sources that cannot be compiled with the others, because they define the same names.
 # SHARDS divides the cases of a program that mostly waits among the tests <name>_1, <name>_2, ..., which run in parallel.
+# LONG: only ./test --long runs it.
 function(mainstay_test name)
-  cmake_parse_arguments(arg "" "LABEL;TIMEOUT;COST;SHARDS" "SOURCES;ALONE;DEPENDS" ${ARGN})
+  cmake_parse_arguments(arg "LONG" "LABEL;TIMEOUT;COST;SHARDS" "SOURCES;ALONE;DEPENDS" ${ARGN})
   if(NOT arg_TIMEOUT)
     set(arg_TIMEOUT 120)
   endif()
@@ -227,4 +228,7 @@ function(mainstay_test name)
     set(tests ${name})
   endif()
   set_tests_properties(${tests} PROPERTIES LABELS "${arg_LABEL}" TIMEOUT ${arg_TIMEOUT} COST ${arg_COST} SKIP_RETURN_CODE 77)
+  if(arg_LONG)
+    set_property(TEST ${tests} APPEND PROPERTY LABELS long)
+  endif()
 endfunction()

@@ -69,3 +69,4 @@ add_dependencies(component_systemd mainstay_plugin_systemd mainstay_plugin_apach
 # What ./demo runs where it cannot boot hosts.
 add_test(NAME component_standalone_demo COMMAND ${CMAKE_SOURCE_DIR}/tests/lab/standalone-demo ${CMAKE_BINARY_DIR})
 set_tests_properties(component_standalone_demo PROPERTIES LABELS component TIMEOUT 300)
+set_property(TEST component_agent_package component_tutorial APPEND PROPERTY LABELS long)

@@ -48,6 +48,7 @@ endforeach()
 set_tests_properties(lab_story PROPERTIES RUN_SERIAL ON COST 1000)
 set_tests_properties(lab_upgrade lab_first_cluster PROPERTIES COST 200)
 set_tests_properties(lab_upgrade PROPERTIES TIMEOUT 1800)
+set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY LABELS long)
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
@@ -63,7 +64,7 @@ set_tests_properties(night_fast_failover night_nfs night_shell_agents night_scri
 # Debian 13 has Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that ./test has built there.
 set(in_debian13 ${CMAKE_CURRENT_SOURCE_DIR}/in-debian13)
 add_test(NAME night_debian13_demo COMMAND ${in_debian13} ./demo)
-add_test(NAME night_debian13_test COMMAND ${in_debian13} ./test)
+add_test(NAME night_debian13_test COMMAND ${in_debian13} ./test --long)
 add_test(NAME night_debian13_clients
   COMMAND ${in_debian13} ctest --test-dir build/release --output-on-failure -R "^night_(automation|clients|take_over)$")
 set_tests_properties(night_debian13_demo night_debian13_test night_debian13_clients
