@@ -65,7 +65,7 @@ struct AsioLoop::State : std::enable_shared_from_this<State> {
   }
 
   void fire() {
-    wake.reset();
+    wake = TimePoint::min();  // The timers that the callbacks arm share one system call below.
     due.clear();
     wheel.advance_to(steady_now(), due);
     firing.clear();
@@ -79,6 +79,7 @@ struct AsioLoop::State : std::enable_shared_from_this<State> {
       }
     }
     firing.clear();
+    wake.reset();
     if (const auto next = closed ? std::nullopt : wheel.next_due()) {
       wake_at(*next);
     }
