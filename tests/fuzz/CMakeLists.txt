@@ -15,7 +15,7 @@ function(mainstay_fuzzer source)
 endfunction()
 
 mainstay_fuzzer(cib_fuzz.cpp mainstay_cib)
-mainstay_fuzzer(command_fuzz.cpp mainstay_crm_tools)
+mainstay_fuzzer(command_fuzz.cpp mainstay_hosts mainstay_history)
 mainstay_fuzzer(control_fuzz.cpp mainstay_ipc)
 mainstay_fuzzer(controller_fuzz.cpp mainstay_controller)
 mainstay_fuzzer(executor_fuzz.cpp mainstay_executor)

@@ -11,7 +11,8 @@
 #include "core/hosts/verbs.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace mainstay::command;
+  using namespace mainstay::cli;
+  using namespace mainstay::report;
   const std::string_view input(reinterpret_cast<const char*>(data), size);  // NOLINT
   if (const auto action = decode_host_action(input)) {
     const auto text = encode(*action);
