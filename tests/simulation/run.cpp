@@ -241,8 +241,13 @@ class Run {
     const bool awaits_remote =
         world_.scenario.has("old-level") && world_.administrator.restricts_resources() &&
         std::ranges::any_of(world_.remotes, [](const auto& entry) { return !entry.second.daemon; });
-    return awaits_remote || is_partly_fenced || (!members.empty() && is_fencing_forgotten) ||
-           is_remote_unfenceable || is_remote_unseen || is_remote_forgotten;
+    // With this option, the cluster does not fence a remote node whose connection has failed.
+    const bool is_remote_blocked =
+        world_.scenario.sets("on-fail=block") &&
+        std::ranges::any_of(world_.remotes, [](const auto& entry) { return !entry.second.daemon; });
+    return is_remote_blocked || awaits_remote || is_partly_fenced ||
+           (!members.empty() && is_fencing_forgotten) || is_remote_unfenceable ||
+           is_remote_unseen || is_remote_forgotten;
   }
 
   /// Whether the cluster can recover without the administrator, provided that it has quorum.

@@ -195,8 +195,7 @@ void Daemon::terminate() {
 }
 
 void Daemon::exit(int status) {
-  // 0.1.0 takes a restart as a shutdown, which shutdown-escalation may end.
-  if (status == 0 && machine_.is_restarting() && level_ > 0) {
+  if (status == 0 && machine_.is_restarting()) {
     world_.oracle.on_hand_over(machine_);  // Its agent hosts still run.
   }
   world_.links.close_all(machine_, true);
