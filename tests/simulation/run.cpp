@@ -244,7 +244,9 @@ class Run {
     // With this option, the cluster does not fence a remote node whose connection has failed.
     const bool is_remote_blocked =
         world_.scenario.sets("on-fail=block") &&
-        std::ranges::any_of(world_.remotes, [](const auto& entry) { return !entry.second.daemon; });
+        std::ranges::any_of(world_.remotes, [](const auto& entry) {
+          return entry.first >= kFirstRemoteNode && !entry.second.is_up();
+        });
     return is_remote_blocked || awaits_remote || is_partly_fenced ||
            (!members.empty() && is_fencing_forgotten) || is_remote_unfenceable ||
            is_remote_unseen || is_remote_forgotten;

@@ -70,10 +70,6 @@ void Oracle::on_fault(Duration duration) {
 }
 
 void Oracle::on_hand_over(const Node& node) {
-  // A restart without a hand-over is a shutdown, and this option ends a shutdown on purpose.
-  if (world_.scenario.sets("shutdown-escalation=")) {
-    return;
-  }
   for (const Action& action : world_.actions.running()) {
     if (action.node == node.id && action.changes_state()) {
       report("restart", formatted("a graceful restart interrupts the {}", action.text()));

@@ -127,6 +127,8 @@ void Daemon::observe(const controller::Effect& effect) {
   } else if (const auto* note = std::get_if<controller::Log>(&effect);
              note != nullptr && std::string_view(note->event) == "action_lost") {
     world_.oracle.on_unanswered(note->fields.front().second);
+  } else if (note != nullptr && std::string_view(note->event) == "shutdown_incomplete") {
+    has_escalated_ = world_.scenario.sets("shutdown-escalation=");
   } else if (const auto* observed = std::get_if<controller::Observed>(&effect)) {
     if (const auto* ended = std::get_if<model::observed::ActionEnded>(&observed->what)) {
       world_.oracle.on_recorded(ended->result);
@@ -195,7 +197,7 @@ void Daemon::terminate() {
 }
 
 void Daemon::exit(int status) {
-  if (status == 0 && machine_.is_restarting()) {
+  if (status == 0 && machine_.is_restarting() && !has_escalated_) {
     world_.oracle.on_hand_over(machine_);  // Its agent hosts still run.
   }
   world_.links.close_all(machine_, true);

@@ -59,6 +59,8 @@ class Daemon final : private os::ServiceManager, private node::Clients {
   World& world_;
   Node& machine_;
   const int level_;  ///< An upgrade takes effect in the next process.
+  /// A restart without a hand-over is a shutdown, which shutdown-escalation ends on purpose.
+  bool has_escalated_ = false;
   TimePoint last_sign_of_life_;
   std::map<std::uint64_t, ReplyHandler> requests_;
   std::uint64_t last_request_ = 0;
