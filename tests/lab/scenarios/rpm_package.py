@@ -73,7 +73,7 @@ def test_rpm_package(lab, admin):
     missing = without_manual(admin.type("node1", f"{RPM} -ql {COMPAT}").out.split())
     admin.claim(not missing, f"every program and unit has a page in the manual {' '.join(missing)}")
     admin.type("node1", "crm_mon -1", expect="VIP.*Started node1")
-    admin.type("node1", "systemctl is-active pacemaker")
+    admin.type_until("node1", "systemctl is-active pacemaker")  # The scriptlet does not wait for the start.
     admin.type("node1", f"{RPM} -V --nodeps {COMPAT}", reject=".")
     admin.type("node1", AT_BOOT, expect=r"\Aenabled\nenabled$")
     for verb, unit in (("disable", "mainstayd"), ("enable", "pacemaker"), ("disable", "pacemaker"), ("enable", "mainstayd")):
@@ -91,13 +91,14 @@ def test_rpm_package(lab, admin):
     admin.type("node1", "systemctl restart pcsd && systemctl is-active mainstay-gate.socket")
     admin.type("node1", "curl -sk https://localhost:2224/ >/dev/null && systemctl is-active mainstay-gate.service")
     admin.type("node1", f"{RPM} -e {PCS}", timeout=30)
-    admin.type("node1", "systemctl is-active mainstay-gate.socket mainstay-gate.service", code=None, reject="^active")
+    # systemctl waits for the stop of pcsd, but not for the stops that it propagates.
+    admin.type_until("node1", "systemctl is-active mainstay-gate.socket mainstay-gate.service", code=None, expect=r"\Ainactive\ninactive$")
     admin.type("node1", "ip -brief -4 addr show eth1", expect=r"192\.168\.56\.10/24")
 
     admin.chapter("Removed; what the administrator made stays")
     admin.type("node1", f"{RPM} -e {' '.join(PACKAGES)}")
     admin.type("node1", "systemctl is-active mainstayd", code=None, expect="^inactive$|could not be found")
-    admin.type("node1", "pgrep -a mainstay", code=1)
+    admin.type_until("node1", "pgrep -a mainstay", code=1, timeout=10)  # With KillMode=process, systemd waits only for the daemon.
     admin.type("node1", "ip -brief -4 addr show eth1", reject=r"192\.168\.56\.10/")
     differences = before.differences()
     configuration = [path for _, path in differences if path.startswith("/var/lib/mainstay")]
