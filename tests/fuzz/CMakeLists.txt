@@ -3,15 +3,19 @@
 if(NOT MAINSTAY_FUZZ)
   add_test(NAME night_fuzzers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run)
   set_tests_properties(night_fuzzers PROPERTIES LABELS night TIMEOUT 7200)
-  return()
 endif()
-# mainstay_fuzzer(<name>_fuzz.cpp <library>...) builds the program fuzz_<name>.
+# mainstay_fuzzer(<name>_fuzz.cpp <library>...) builds the program fuzz_<name>. Other builds only compile the source, so that it
+# keeps up with the libraries.
 function(mainstay_fuzzer source)
   string(REGEX REPLACE "_fuzz[.]cpp$" "" name ${source})
-  add_executable(fuzz_${name} ${source})
+  if(MAINSTAY_FUZZ)
+    add_executable(fuzz_${name} ${source})
+    target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
+    set_target_properties(fuzz_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+  else()
+    add_library(fuzz_${name} OBJECT ${source})
+  endif()
   target_link_libraries(fuzz_${name} PRIVATE ${ARGN})
-  target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
-  set_target_properties(fuzz_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 endfunction()
 
 mainstay_fuzzer(cib_fuzz.cpp mainstay_cib)
