@@ -99,10 +99,10 @@ function(mainstay_inline_freely library)
 endfunction()
 
 # mainstay_optimize_for_size(<target>): for code that runs once for a command and mostly waits. It compiles in two thirds of the
-# time. The precompiled headers do not fit this option.
+# time. With the sanitizers, it is not optimized at all. The precompiled headers fit neither option.
 function(mainstay_optimize_for_size target)
-  if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT MAINSTAY_DEMO)
-    target_compile_options(${target} PRIVATE -Os)
+  if(MAINSTAY_SANITIZE OR (CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT MAINSTAY_DEMO))
+    target_compile_options(${target} PRIVATE $<IF:$<BOOL:${MAINSTAY_SANITIZE}>,-O0,-Os>)
     set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
   endif()
 endfunction()

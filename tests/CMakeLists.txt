@@ -2,7 +2,7 @@
 add_subdirectory(bench)
 
 # To optimize a test takes longer than to run it. The product's libraries keep their own flags.
-if(CMAKE_BUILD_TYPE STREQUAL "Release")
+if(CMAKE_BUILD_TYPE STREQUAL "Release" OR MAINSTAY_SANITIZE)
   add_compile_options(-O0 -fno-lto) # GCC 15 loses inline functions of unoptimized LTO objects
   if(MAINSTAY_LLD)
     add_link_options(-fuse-ld=lld)

@@ -19,9 +19,10 @@ target_link_libraries(simulation_generated PRIVATE
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 mainstay_compile_together(simulation_generated)
 # Otherwise the linker would also give the product's libraries unoptimized copies of all inline functions.
-foreach(target mainstay_scenarios simulation_generated)
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
-endforeach()
+if(CMAKE_BUILD_TYPE STREQUAL "Release" OR MAINSTAY_SANITIZE)
+  target_compile_options(mainstay_scenarios PRIVATE -O1)
+  target_compile_options(simulation_generated PRIVATE -O1)
+endif()
 
 mainstay_test(simulation_store_crash LABEL simulation SOURCES store_crash_test.cpp world/disk.cpp DEPENDS mainstay_node)
 
