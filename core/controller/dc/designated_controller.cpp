@@ -410,6 +410,14 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
     cib::forget_other_nodes(*copy, node_.self().name);
   } else if (node_.view().quorate && !node_.nodes().quorum_info().quorate) {
     copy.emplace(node_.cib()).set_attribute("quorum-awaited", "1");
+    // No connection can start yet, so a move to such a node would only stop the resource.
+    for (const auto& [name, definition] : node_.remotes().definitions()) {
+      const RemoteNode* remote = node_.remotes().find(name);
+      if (definition.kind != cib::RemoteDefinition::Kind::bundle && !definition.is_cloned &&
+          (remote == nullptr || remote->owner.empty())) {
+        cib::set_transient_attribute(*copy, name, "maintenance", "true");
+      }
+    }
   }
   const auto adjusted = [&]() -> cib::Document& {
     return copy ? *copy : copy.emplace(node_.cib());
@@ -423,7 +431,7 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
     }
   }
   // An attribute creates the node_state of a node that was never connected.
-  for (const std::string& name : cib::nodes_with_only_attributes(node_.cib())) {
+  for (const std::string& name : cib::nodes_with_only_attributes(copy ? *copy : node_.cib())) {
     if (node_.remotes().is_remote(name)) {
       cib::mark_remote_unseen(adjusted(), name);
     }
