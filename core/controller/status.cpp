@@ -121,6 +121,12 @@ void Controller::State::check(Invariants& invariants) {
   fencer_.check(invariants);
   sessions_.check(invariants);
 
+  // A node that has missed a ring learns only at the end of the round that its replica is outdated.
+  const auto* cluster = place_.in<InCluster>();
+  invariants.require((cluster != nullptr && cluster->admission) ||
+                         replica_.report().position <= replica_.position(),
+                     "the DC reports on a past position");
+
   const std::map<std::uint32_t, Member>& members = node_.nodes().members();
   const auto self = members.find(node_.self().id);
   if (node_.is<InCluster>() || node_.is<LocalShutdown>()) {

@@ -439,7 +439,6 @@ void Replica::check(Invariants& invariants) const {
   parts_->actions.check(invariants,
                         [this](const std::string& node) { return parts_->accepts_actions(node); });
   remotes().check(invariants);
-  invariants.require(report().position <= position(), "the DC reports on a past position");
 }
 
 }  // namespace mainstay::controller
