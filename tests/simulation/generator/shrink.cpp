@@ -38,14 +38,14 @@ void add_less_setup(const Scenario& scenario, Candidates& candidates) {
 }
 
 void add_fewer_settings(const Scenario& scenario, Candidates& candidates) {
-  // Watchdog fencing requires three nodes.
+  // Watchdog fencing requires three votes.
   const NodeId fewest = has_watchdog(scenario) ? 3 : 2;
   for (NodeId nodes = fewest; nodes < node_count(scenario); ++nodes) {
     candidates.emplace_back(scenario).settings["nodes"] = std::to_string(nodes);
   }
   for (const auto& [name, value] : scenario.settings) {
     // Without `off`, ignoring quorum is unsafe by itself.
-    if (name != "nodes" &&
+    if (name != "nodes" && !(name == "quorum" && node_count(scenario) < fewest) &&
         !(name == "stonith-action" && scenario.setting("no-quorum-policy") == "ignore")) {
       candidates.emplace_back(scenario).settings.erase(name);
     }

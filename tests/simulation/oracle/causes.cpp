@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <string_view>
 
 #include "core/cib/duration.h"
@@ -42,6 +43,12 @@ bool has_optional_colocation(const Configuration& configuration) {
     return !each.is_mandatory() ||
            (each.primary == kPromotable && (each.primary_role.empty() || each.separates()));
   });
+}
+
+/// Without a recurring monitor, only a later probe reveals the failure.
+bool has_died_unseen(World& world, const std::string& id) {
+  return std::ranges::any_of(world.actions.unstopped(id),
+                             [&](NodeId node) { return !world.node(node).services.contains(id); });
 }
 
 bool all_support(const World& world, controller::Feature feature) {
@@ -211,6 +218,8 @@ void Causes::forget_if_settled() {
       world_.plans.configurations().back().manages_everything() &&
       !world_.administrator.is_busy() && has_settled()) {
     world_.trace("the cluster has settled");
+    std::ranges::copy_if(resources_, std::inserter(failed_, failed_.end()),
+                         [this](const std::string& id) { return has_died_unseen(world_, id); });
     moves_everything_ = false;
     resources_.clear();
     nodes_.clear();

@@ -85,7 +85,8 @@ class Requirements {
     const bool may_stay_locked = world_.scenario.sets("shutdown-lock=true") &&
                                  world_.scenario.sets("stop") &&
                                  !configuration_.primitives.at(id).banned.empty();
-    if (may_stay_locked || has_unrecoverable_guest() || awaits_unseen_node()) {
+    if (may_stay_locked || has_unrecoverable_guest() || awaits_unseen_node() ||
+        awaits_unseen_guest()) {
       return true;
     }
     // A remote or guest node is in maintenance together with the node that runs its connection or
@@ -113,6 +114,19 @@ class Requirements {
     return world_.scenario.sets("--all") &&
            std::ranges::any_of(world_.corosync.nodelist(), [this](NodeId id) {
              return !members_.contains(id) && configuration_.node_has(id, "maintenance");
+           });
+  }
+
+  /// The same holds for a guest whose unmanaged container runs where its connection may not start.
+  bool awaits_unseen_guest() const {
+    const auto is_in_standby = [this](NodeId node) {
+      return configuration_.node_has(node, "standby") || world_.administrator.has_set_standby(node);
+    };
+    return world_.scenario.sets("--all") &&
+           std::ranges::any_of(world_.remotes, [&](const auto& entry) {
+             const std::string container = container_of(entry.first);
+             return std::ranges::any_of(world_.nodes_with(container, ""), is_in_standby) &&
+                    !configuration_.manages(container);
            });
   }
 

@@ -129,6 +129,10 @@ void Daemon::observe(const controller::Effect& effect) {
     world_.oracle.on_unanswered(note->fields.front().second);
   } else if (note != nullptr && std::string_view(note->event) == "shutdown_incomplete") {
     has_escalated_ = world_.scenario.sets("shutdown-escalation=");
+    if (has_escalated_) {
+      world_.oracle.on_fault(Duration{0});
+      world_.causes.on_fault(machine_, {}, Reach::node);
+    }
   } else if (const auto* observed = std::get_if<controller::Observed>(&effect)) {
     if (const auto* ended = std::get_if<model::observed::ActionEnded>(&observed->what)) {
       world_.oracle.on_recorded(ended->result);

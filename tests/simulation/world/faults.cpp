@@ -145,7 +145,12 @@ void harm_corosync_helper(World& /*world*/, Node& node, const Step& /*step*/) {
   }
 }
 
-void crash_agent_hosts(World& /*world*/, Node& node, const Step& /*step*/) {
+void crash_agent_hosts(World& world, Node& node, const Step& /*step*/) {
+  for (const Action& action : world.actions.running()) {
+    if (action.node == node.id) {
+      world.oracle.on_unanswered(action.text());
+    }
+  }
   std::ranges::for_each(std::vector(node.agent_hosts), &AgentHost::crash);
 }
 
