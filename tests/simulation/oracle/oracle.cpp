@@ -149,6 +149,10 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
   if (action != "monitor") {
     last_change_ = world_.loop.now() + outcome.took;
   }
+  // The service of an interrupted start may come up later, and only a probe after that finds it.
+  if (action == "start" && overlooks_failures(world_.scenario)) {
+    last_failure_ = std::max(last_failure_, last_change_);
+  }
   const bool failed = outcome.exit_code != model::kOcfOk &&
                       (action != "monitor" || outcome.exit_code == model::kOcfErrGeneric ||
                        outcome.status == model::OperationStatus::not_installed);
