@@ -9,6 +9,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/check.h"
+#include "core/base/format.h"
 #include "core/cib/duration.h"
 #include "core/cib/options.h"
 #include "core/cib/status.h"
@@ -185,11 +186,13 @@ bool is_unprobed(const Document& document, const std::string& node, const std::s
   return !history_of(document, node, resource).attribute(kUnprobed).empty();
 }
 
-bool may_hide_resources(const Document& document) {
+bool may_hide_resources(const Document& document, const std::string& node) {
   // That includes bans, because a resource may have started before its ban.
-  const auto hides = [](const pugi::xml_node& location) {
+  const auto hides = [&node](const pugi::xml_node& location) {
     const std::string_view mode = value_of(location, "resource-discovery");
-    return mode == "never" || mode == "exclusive";
+    const std::string_view named = value_of(location, "node");  // empty with a rule
+    const bool may_apply = node.empty() || named.empty() || lower_case(named) == lower_case(node);
+    return mode == "exclusive" || (mode == "never" && may_apply);
   };
   const auto disables_discovery = [](const pugi::xml_node& pair) {
     return value_of(pair, "name") == "resource-discovery-enabled";

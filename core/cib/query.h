@@ -59,8 +59,9 @@ bool is_recorded(const Document& document, const std::string& node, const std::s
 /// See mark_unprobed().
 bool is_unprobed(const Document& document, const std::string& node, const std::string& resource);
 
-/// Whether the options let a resource run on a node on which it is not probed.
-bool may_hide_resources(const Document& document);
+/// Whether the options let a resource run on a node without being probed there. Without a name,
+/// any node counts.
+bool may_hide_resources(const Document& document, const std::string& node = "");
 
 /// Whether the history of that resource on that node has a failure, however old.
 bool has_failed(const Document& document, const std::string& node, const std::string& resource);

@@ -77,7 +77,8 @@ void LocalActions::finished(const model::ActionOutcome& outcome) {
 
 /// No plan probes a deleted resource whose history was erased, by a join or by a refresh.
 void LocalActions::probe_forgotten(const std::vector<std::string>& started) {
-  if (!node_.supports(Feature::lasting_evidence) && cib::may_hide_resources(node_.cib())) {
+  if (!node_.supports(Feature::lasting_evidence) &&
+      cib::may_hide_resources(node_.cib(), node_.self().name)) {
     probe_hidden(started);
   }
   for (const std::string& resource : cib::undefined_resources(node_.cib(), started)) {
@@ -90,7 +91,8 @@ void LocalActions::probe_forgotten(const std::vector<std::string>& started) {
 }
 
 /// A cluster with an earlier release keeps no evidence of erased history. Its DC does not act on a
-/// resource that has an action in flight, and the empty edit makes it plan again.
+/// resource that has an action in flight, and the empty edit makes it plan again. It may restart
+/// that resource's dependents meanwhile, so a node that is probed anyway must not do this.
 void LocalActions::probe_hidden(const std::vector<std::string>& started) {
   constexpr std::uint64_t kFirstKey = 1'000'000;  // RemoteSessions uses the lower ones.
   RunActions probes;

@@ -90,19 +90,12 @@ std::string untrue_status(World& world, const Configuration& configuration,
   // As in Pacemaker, an instance is not monitored while its promotion is blocked.
   const bool may_be_unmonitored = world.scenario.sets("service-crash") &&
                                   world.plans.last() != nullptr && world.plans.last()->has_blocked;
-  // As in Pacemaker, clone-min blocks a stop that is ordered after the clone's. A node that is
-  // shutting down then stays online.
-  const bool may_block_shutdown =
-      world.scenario.sets("clone-min=") && world.plans.last() != nullptr &&
-      world.plans.last()->has_blocked && std::ranges::any_of(world.nodes, [](const Node& node) {
-        return node.daemon && !node.is_enabled();
-      });
   const bool keeps_deleted = world.scenario.sets("stop-removed-resources=false") &&
                              std::ranges::any_of(world.scenario.steps, [](const Step& step) {
                                return std::ranges::count(step.args, "delete") > 0;
                              });
   if (!configuration.manages_everything() || keeps_deleted || tolerates_loss ||
-      may_be_unmonitored || may_block_shutdown) {
+      may_be_unmonitored) {
     return {};
   }
   const auto view = report::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
