@@ -185,8 +185,16 @@ class Run {
     return false;
   }
 
+  /// As in Pacemaker, clone-min blocks a stop that is ordered after the stop of the clone.
+  bool has_blocked_shutdown() const {
+    const Plan* plan = world_.plans.last();
+    return world_.scenario.sets("clone-min=") && plan != nullptr && plan->has_blocked &&
+           std::ranges::any_of(world_.nodes,
+                               [](const Node& node) { return node.daemon && !node.is_enabled(); });
+  }
+
   void report_lasting(const Violation& defect, const char* when) {
-    if (!awaits_confirmation()) {
+    if (!awaits_confirmation() && !has_blocked_shutdown()) {
       world_.oracle.report_lasting(defect.promise, defect.text + when);
     }
   }
