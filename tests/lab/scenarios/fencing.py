@@ -163,7 +163,8 @@ class Story:
         self.admin.type("node2", "mainstay stonith history node1", expect="turning off of node1 by a human")
         self.bmcs.start("node1")
         self.admin.type_until("node2", "mainstay status", expect="ipmi-node1 .* on node2 returned", timeout=120)
-        self.admin.type("node2", "mainstay resource cleanup ipmi-node1")
+        # A start of the device that began while the BMC was dead may still fail.
+        self.admin.type("node2", "mainstay status wait && mainstay resource cleanup ipmi-node1")
         self.lab.hosts["node1"].boot()
         self.all_is_well("node1")
 
