@@ -188,7 +188,12 @@ class Run {
   /// As in Pacemaker, clone-min blocks a stop that is ordered after the stop of the clone.
   bool has_blocked_shutdown() const {
     const Plan* plan = world_.plans.last();
-    return world_.scenario.sets("clone-min=") && plan != nullptr && plan->has_blocked &&
+    const auto follows_stop = [plan](const Ordering& ordering) {
+      return ordering.first_action == "stop" &&
+             plan->configuration->primitives.at(ordering.first).fewest_instances() > 0;
+    };
+    return plan != nullptr && plan->has_blocked &&
+           std::ranges::any_of(plan->configuration->orderings, follows_stop) &&
            std::ranges::any_of(world_.nodes,
                                [](const Node& node) { return node.daemon && !node.is_enabled(); });
   }
