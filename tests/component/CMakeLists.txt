@@ -58,6 +58,10 @@ set_tests_properties(component_manual component_log_reference component_message_
 set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
   component_tutorial component_api_reference component_config_file component_durable_writes component_read_errors
   PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
+# LeakSanitizer does not work under strace.
+set_tests_properties(component_durable_writes component_read_errors PROPERTIES ENVIRONMENT ASAN_OPTIONS=detect_leaks=0)
+# `agent test` would take the memory that AddressSanitizer holds back for a leak.
+set_tests_properties(component_api_reference PROPERTIES ENVIRONMENT ASAN_OPTIONS=quarantine_size_mb=0:thread_local_quarantine_size_kb=0)
 
 # The agents on the real kernel and the real systemd. They load the plugins as the agent host does.
 add_subdirectory(parity)

@@ -51,7 +51,8 @@ std::string shown(const test::Elements& states, const test::NvPairs& attribute, 
                       .nodes = {test::node(1), test::node(2).params(attribute)},
                       .resources = {test::clone("C", stateful()).meta({{"promotable", "true"}})},
                       .status = states};
-  const auto view = make_status_view(cib.document(), {}, LocalTime{});
+  const cib::Document document = cib.document();  // The view's histories refer to it.
+  const auto view = make_status_view(document, {}, LocalTime{});
   EXPECT_TRUE(view);
   return show(*view);
 }
