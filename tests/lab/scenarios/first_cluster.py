@@ -179,6 +179,6 @@ def test_first_cluster(lab, admin):
 
 
 def nothing_runs(admin):
-    admin.type_until("node2", "pgrep -a mainstay", code=1, timeout=10)  # With KillMode=process, systemd waits only for the daemon.
+    admin.type("node2", "pgrep -a mainstay", code=1)
     admin.type("node2", "systemctl list-units --all --plain --no-legend 'mainstay*'", reject="mainstay")
     admin.type("node2", "ip -brief -4 addr show eth1", reject=ADDRESS)

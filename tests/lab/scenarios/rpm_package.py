@@ -98,7 +98,7 @@ def test_rpm_package(lab, admin):
     admin.chapter("Removed; what the administrator made stays")
     admin.type("node1", f"{RPM} -e {' '.join(PACKAGES)}")
     admin.type("node1", "systemctl is-active mainstayd", code=None, expect="^inactive$|could not be found")
-    admin.type_until("node1", "pgrep -a mainstay", code=1, timeout=10)  # With KillMode=process, systemd waits only for the daemon.
+    admin.type("node1", "pgrep -a mainstay", code=1)
     admin.type("node1", "ip -brief -4 addr show eth1", reject=r"192\.168\.56\.10/")
     differences = before.differences()
     configuration = [path for _, path in differences if path.startswith("/var/lib/mainstay")]
