@@ -207,19 +207,26 @@ Status KernelNetlink::remove_route(const Route& route) {
   return socket_.ask(encode_route_removal(route), "cannot remove " + describe(route));
 }
 
-Status KernelNetlink::set_source(const Route& route, const IpAddress& source) {
+Status KernelNetlink::set_source(const Route& route, const std::optional<IpAddress>& source,
+                                 std::uint8_t protocol) {
   const std::string what = "cannot change the source address of the " + describe(route);
   Message wanted;
   const Status listed = socket_.ask(encode_route_dump(route.destination.family(), route.table),
                                     what, [&](const nlmsghdr& header) {
                                       if (!wanted && decode_route(header) == route) {
-                                        wanted = encode_other_source(header, source);
+                                        wanted = encode_other_source(header, source, protocol);
                                       }
                                     });
   if (!listed) {
     return listed.error();
   }
   return wanted ? socket_.ask(wanted, what) : fail_errno(what, ESRCH);
+}
+
+Status KernelNetlink::set_selection_label(const IpAddress& ip, std::uint32_t label,
+                                          bool is_present) {
+  return socket_.ask(encode_selection_label(ip, label, is_present),
+                     "cannot change the address label of " + ip.text());
 }
 
 Status KernelNetlink::find_way(const IpAddress& destination) {

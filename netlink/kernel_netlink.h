@@ -29,12 +29,14 @@ class KernelNetlink : public Netlink {
   Result<Link> glance_at_link(int index) override;
   Status add_address(const Address& address) override;
   Status remove_address(const Address& address) override;
+  Status set_selection_label(const IpAddress& ip, std::uint32_t label, bool is_present) override;
   Status bring_up(int link) override;
   Status flush_route_cache() override;
   Status add_route(const Route& route) override;
   Status replace_route(const Route& route) override;
   Status remove_route(const Route& route) override;
-  Status set_source(const Route& route, const IpAddress& source) override;
+  Status set_source(const Route& route, const std::optional<IpAddress>& source,
+                    std::uint8_t protocol) override;
   Status find_way(const IpAddress& destination) override;
   Result<std::unique_ptr<AddressWatch>> watch_addresses() override;
 

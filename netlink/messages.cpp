@@ -4,6 +4,7 @@
 
 #include <linux/if.h>
 #include <linux/if_addr.h>
+#include <linux/if_addrlabel.h>
 #include <linux/if_link.h>
 #include <linux/ip.h>
 #include <linux/ipv6.h>
@@ -88,6 +89,7 @@ std::optional<Address> read_address(const nlmsghdr& header) {
   address.label = read_text(attributes[IFA_LABEL]);
   address.flags = read_u32(attributes[IFA_FLAGS]).value_or(fixed->ifa_flags);
   address.scope = fixed->ifa_scope;
+  address.metric = read_u32(attributes[IFA_RT_PRIORITY]).value_or(0);
   const nlattr* lifetimes = attributes[IFA_CACHEINFO];
   if (lifetimes != nullptr && nla_len(lifetimes) >= static_cast<int>(sizeof(ifa_cacheinfo))) {
     ifa_cacheinfo info{};
@@ -202,6 +204,9 @@ Message encode_address_addition(const Address& address) {
   if (address.flags != 0) {
     put(message, IFA_FLAGS, &address.flags, sizeof address.flags);
   }
+  if (address.metric != 0) {
+    put(message, IFA_RT_PRIORITY, &address.metric, sizeof address.metric);
+  }
   if (address.preferred_lft != kForever || address.valid_lft != kForever) {
     ifa_cacheinfo info{};
     info.ifa_prefered = address.preferred_lft;
@@ -216,6 +221,17 @@ Message encode_address_removal(const Address& address) {
   append(message, fixed_part(address));
   put_ip(message, IFA_LOCAL, address.ip);
   put_ip(message, IFA_ADDRESS, address.peer.value_or(address.ip));
+  return message;
+}
+
+Message encode_selection_label(const IpAddress& ip, std::uint32_t label, bool is_present) {
+  auto message = begin(is_present ? RTM_NEWADDRLABEL : RTM_DELADDRLABEL, NLM_F_REQUEST);
+  ifaddrlblmsg fixed{};
+  fixed.ifal_family = AF_INET6;
+  fixed.ifal_prefixlen = static_cast<std::uint8_t>(bit_length(ip.family()));
+  append(message, fixed);
+  put_ip(message, IFAL_ADDRESS, ip);
+  put(message, IFAL_LABEL, &label, sizeof label);
   return message;
 }
 

@@ -42,6 +42,7 @@ Message encode_link_query(const std::string& alternative_name);
 /// Adding fails with EEXIST when the link has that address.
 Message encode_address_addition(const Address& address);
 Message encode_address_removal(const Address& address);
+Message encode_selection_label(const IpAddress& ip, std::uint32_t label, bool is_present);
 Message encode_link_up(int index);
 /// Lets a subnet's next address take the place of its first, when that is removed.
 Message encode_promotion(int index);
@@ -54,8 +55,9 @@ Message encode_route(const Route& route, RouteWrite write);
 Message encode_route_removal(const Route& route);
 /// "Which way does a packet to this address go?"
 Message encode_route_lookup(const IpAddress& destination);
-/// A route as the kernel listed it, to be replaced by itself with another preferred source and all
-/// its other properties; none for a message of another type.
-Message encode_other_source(const nlmsghdr& listed, const IpAddress& source);
+/// A route as the kernel listed it, to be replaced by itself with another preferred source, another
+/// protocol and all its other properties; none for a message of another type.
+Message encode_other_source(const nlmsghdr& listed, const std::optional<IpAddress>& source,
+                            std::uint8_t protocol);
 
 }  // namespace mainstay::netlink

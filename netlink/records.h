@@ -30,6 +30,7 @@ struct Address {
   std::uint8_t scope = 0;   ///< RT_SCOPE_*
   std::uint32_t preferred_lft = kForever;  ///< seconds
   std::uint32_t valid_lft = kForever;      ///< seconds
+  std::uint32_t metric = 0;                ///< of the route to its prefix; 0: the kernel's default
   bool operator==(const Address&) const = default;
 };
 

@@ -112,7 +112,8 @@ Message encode_route_lookup(const IpAddress& destination) {
   return message;
 }
 
-Message encode_other_source(const nlmsghdr& listed, const IpAddress& source) {
+Message encode_other_source(const nlmsghdr& listed, const std::optional<IpAddress>& source,
+                            std::uint8_t protocol) {
   Attributes<RTA_MAX> attributes{};
   const auto* fixed = parse<rtmsg, RTA_MAX>(listed, attributes);
   if (listed.nlmsg_type != RTM_NEWROUTE || fixed == nullptr) {
@@ -121,6 +122,7 @@ Message encode_other_source(const nlmsghdr& listed, const IpAddress& source) {
   auto message = begin(RTM_NEWROUTE, NLM_F_REQUEST | NLM_F_REPLACE);
   rtmsg kept = *fixed;
   kept.rtm_flags &= RTNH_F_ONLINK | RTNH_F_PERVASIVE;  // the others are the kernel's to say
+  kept.rtm_protocol = protocol;
   append(message, kept);
   for (int type = 1; type <= RTA_MAX; ++type) {
     const nlattr* attribute = attributes.at(static_cast<std::size_t>(type));
@@ -128,7 +130,9 @@ Message encode_other_source(const nlmsghdr& listed, const IpAddress& source) {
       put(message, type, nla_data(attribute), static_cast<std::size_t>(nla_len(attribute)));
     }
   }
-  put_ip(message, RTA_PREFSRC, source);
+  if (source) {
+    put_ip(message, RTA_PREFSRC, *source);
+  }
   return message;
 }
 

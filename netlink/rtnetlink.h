@@ -44,6 +44,8 @@ class Netlink {
   virtual Status add_address(const Address& address) = 0;
   /// The others of its subnet stay as they are.
   virtual Status remove_address(const Address& address) = 0;
+  /// Adds or removes the label of an IPv6 address in the table for source address selection.
+  virtual Status set_selection_label(const IpAddress& ip, std::uint32_t label, bool is_present) = 0;
   virtual Status bring_up(int link) = 0;
   /// Forgets cached decisions of routing, of both families.
   virtual Status flush_route_cache() = 0;
@@ -54,8 +56,9 @@ class Netlink {
   virtual Status replace_route(const Route& route) = 0;
   /// Removes the first that fits; what `route` does not say fits all. ESRCH when none does.
   virtual Status remove_route(const Route& route) = 0;
-  /// Lets a listed route prefer another source address; nothing else of it changes.
-  virtual Status set_source(const Route& route, const IpAddress& source) = 0;
+  /// Gives a listed route another source address, or none, and a protocol; nothing else changes.
+  virtual Status set_source(const Route& route, const std::optional<IpAddress>& source,
+                            std::uint8_t protocol) = 0;
   /// Success if a packet to `destination` would go somewhere.
   virtual Status find_way(const IpAddress& destination) = 0;
 

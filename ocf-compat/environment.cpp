@@ -4,13 +4,11 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
-#include <cstdlib>
 #include <map>
 #include <optional>
 #include <string_view>
-
-#include "core/base/bundle_loader.h"
 
 namespace mainstay::ocf {
 namespace {
@@ -142,11 +140,13 @@ std::vector<std::string> environment(const agent::AgentCall& call, const Install
   variables["OCF_RESOURCE_TYPE"] = call.type;
   variables["OCF_RESOURCE_PROVIDER"] = call.provider;
   variables["HA_RSCTMP"] = call.state_directory;
-  variables["HA_LOGFACILITY"] = installation.log_facility;
-  variables["HA_logfacility"] = installation.log_facility;
-  variables["PCMK_logfacility"] = installation.log_facility;
-  variables["HA_debug"] = "0";
-  variables["PCMK_debug"] = "0";
+  // The site may choose where and how much agents log.
+  const std::string facility =
+      variables.try_emplace("PCMK_logfacility", installation.log_facility).first->second;
+  variables.try_emplace("HA_LOGFACILITY", facility);
+  variables.try_emplace("HA_logfacility", facility);
+  variables.try_emplace("HA_debug", "0");
+  variables.try_emplace("PCMK_debug", "0");
   variables["PCMK_service"] = "mainstay";
   add_parameters(variables, call);
   std::vector<std::string> out;
@@ -159,17 +159,29 @@ std::vector<std::string> environment(const agent::AgentCall& call, const Install
   return out;
 }
 
+bool reaches_agents(std::string_view name) {
+  constexpr std::array<std::string_view, 11> kOwn = {"LC_ALL",
+                                                     "HA_RSCTMP",
+                                                     "HA_SBIN_DIR",
+                                                     "PCMK_service",
+                                                     "OCF_ROOT",
+                                                     "OCF_CHECK_LEVEL",
+                                                     "OCF_OUTPUT_FORMAT",
+                                                     "OCF_EXIT_REASON_PREFIX",
+                                                     "OCF_RA_VERSION_MAJOR",
+                                                     "OCF_RA_VERSION_MINOR",
+                                                     "NOTIFY_SOCKET"};
+  return !name.starts_with(kParameterPrefix) && !name.starts_with("OCF_RESOURCE_") &&
+         std::ranges::count(kOwn, name) == 0;
+}
+
 std::vector<std::string> inheritable_environment() {
-  std::vector<std::string> out;
-  for (const char* name : {"PATH", "HOME", "TZ", "USER", "LOGNAME", "SHELL", "MAINSTAY_SOCKET"}) {
-    if (const char* value = std::getenv(name)) {  // NOLINT(concurrency-mt-unsafe)
-      out.push_back(std::string(name) + "=" + value);
-    }
-  }
+  std::vector<std::string> out = {"LC_ALL=C"};
   for (char** entry = environ; *entry != nullptr; ++entry) {
-    // The services of an image depend on the variables that the image sets.
-    if (is_in_bundle() || std::string_view(*entry).starts_with("SBD_")) {
-      out.emplace_back(*entry);
+    const std::string_view text(*entry);
+    if (const std::size_t equals = text.find('=');
+        equals != std::string_view::npos && reaches_agents(text.substr(0, equals))) {
+      out.emplace_back(text);
     }
   }
   return out;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/agent/agent_call.h"
@@ -29,8 +30,10 @@ std::vector<std::string> environment(const agent::AgentCall& call, const Install
 agent::AgentCall call_of(const std::string& action, const agent::AgentInfo& info,
                          const std::vector<std::string>& environment);
 
-/// The variables of this process that an agent may see: PATH, HOME, TZ and the like, not what
-/// systemd or a login put there.
+/// False for the variables that describe an action, which mainstay sets for each agent.
+bool reaches_agents(std::string_view name);
+
+/// The variables of this process for which reaches_agents() is true, and LC_ALL=C.
 std::vector<std::string> inheritable_environment();
 
 }  // namespace mainstay::ocf

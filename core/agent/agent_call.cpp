@@ -118,6 +118,7 @@ class Input {
     input_.log = &forward_log;
     input_.progress = &forward_progress;
     input_.is_cancelled = &is_cancelled;
+    input_.script = call.script ? call.script->c_str() : nullptr;
     input_.set_attribute = attributes != nullptr && *attributes ? &forward_attribute : nullptr;
   }
   const abi::ActionInput* get() const { return &input_; }

@@ -36,6 +36,7 @@ struct AgentCall {
   bool last = false;  ///< the process ends when this action does
   std::function<void(const std::string&)> on_progress = {};
   std::function<bool()> is_cancelled = {};
+  std::shared_ptr<const std::string> script = {};  ///< see abi::ActionInput
 
   /// OCF_CHECK_LEVEL, given as a parameter or as a meta value; 0 if it is neither or no number.
   int check_level() const;

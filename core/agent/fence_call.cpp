@@ -7,6 +7,7 @@
 #include <array>
 #include <utility>
 
+#include "core/agent/fence_actions.h"
 #include "core/agent/fence_meta.h"
 #include "core/base/number.h"
 
@@ -28,22 +29,6 @@ std::string value_of(const std::map<std::string, std::string>& values, const std
 bool switches_power(const AgentInfo& info) {
   const auto* on = named(info.actions, "on");
   return on != nullptr && !on->automatic && !on->on_target;
-}
-
-/// True for the agents of the fence-agents library, which all have power_wait, unless they cycle
-/// the power or send a reset, as fence_sbd does. Others may need their own reboot: fence_virt must
-/// save the definition of a transient machine.
-bool reboot_is_off_and_on(const AgentCall& call, const AgentInfo& info) {
-  std::string method = value_of(call.parameters, "method");
-  if (const auto* described = named(info.parameters, "method");
-      described != nullptr && method.empty()) {
-    method = described->default_value.value_or("");
-  }
-  const auto is_renamed = [&](const char* name) { return call.parameters.contains(name); };
-  return switches_power(info) && has_action(info, "off") && has_action(info, "reboot") &&
-         named(info.parameters, "power_wait") != nullptr &&
-         ::strcasecmp(method.c_str(), "cycle") != 0 && !is_renamed("pcmk_reboot_action") &&
-         !is_renamed("pcmk_off_action") && !is_renamed("pcmk_on_action");
 }
 
 /// An explicit pcmk_host_check or pcmk_list_action overrides the metadata.
@@ -84,6 +69,24 @@ ActionResult excluded(std::string reason) {
 
 }  // namespace
 
+/// True for the agents of the fence-agents library, which all have power_wait, unless they cycle
+/// the power or send a reset, as fence_sbd does. Others may need their own reboot: fence_virt must
+/// save the definition of a transient machine.
+bool reboot_is_off_and_on(const AgentCall& call, const AgentInfo& info) {
+  std::string method = value_of(call.parameters, "method");
+  if (const auto* described = named(info.parameters, "method");
+      described != nullptr && method.empty()) {
+    method = described->default_value.value_or("");
+  }
+  const auto is_renamed = [&](const char* action) {
+    return !replaced_fence_action(call.parameters, action).empty();
+  };
+  return switches_power(info) && has_action(info, "off") && has_action(info, "reboot") &&
+         named(info.parameters, "power_wait") != nullptr &&
+         ::strcasecmp(method.c_str(), "cycle") != 0 && !is_renamed("reboot") &&
+         !is_renamed("off") && !is_renamed("on");
+}
+
 /// With port_as_ip the fence-agents library describes a "plug" for an agent that has no plugs.
 bool can_find_targets(const std::map<std::string, std::string>& parameters, const AgentInfo& info) {
   const auto is_described = [&](const char* name) {
@@ -113,7 +116,7 @@ std::string fence_action(const AgentCall& call, const AgentInfo& info) {
 
 std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info) {
   const std::string action = fence_action(call, info);
-  const std::string other = value_of(call.parameters, "pcmk_" + action + "_action");
+  const std::string other = replaced_fence_action(call.parameters, action);
   return other.empty() ? action : other;
 }
 

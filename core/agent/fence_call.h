@@ -18,6 +18,9 @@ namespace mainstay::agent {
 /// "list" is "status" if the agent has only that.
 std::string fence_action(const AgentCall& call, const AgentInfo& info);
 
+/// Whether "off" followed by "on" has the same effect as the device's reboot.
+bool reboot_is_off_and_on(const AgentCall& call, const AgentInfo& info);
+
 /// The action as the agent gets it.
 std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info);
 

@@ -105,7 +105,8 @@ class ActionContext {
       return *value;
     }
     for (std::uint64_t i = 0; i < plugin_.parameter_count; ++i) {
-      if (name == plugin_.parameters[i].name && plugin_.parameters[i].default_value != nullptr) {
+      if (is_same(name, plugin_.parameters[i].name) &&
+          plugin_.parameters[i].default_value != nullptr) {
         return plugin_.parameters[i].default_value;
       }
     }
@@ -168,6 +169,18 @@ class ActionContext {
            input_.is_cancelled != nullptr && input_.is_cancelled(input_.host) != 0;
   }
 
+  /// Whether the script of the same name is installed, so that it can run a declined action.
+  bool has_script() const {
+    return input_.size <= offsetof(abi::ActionInput, script) || input_.script != nullptr;
+  }
+  /// Whether a line of that script, or of a library that it loads, contains `code`. This shows
+  /// which behavior the script has. A version number would not, because distributions backport
+  /// changes.
+  bool script_contains(const char* code) const {
+    return input_.size > offsetof(abi::ActionInput, script) && input_.script != nullptr &&
+           std::strstr(input_.script, code) != nullptr;
+  }
+
   /// Sets an attribute of this node, for rules and locations; it lasts until the node leaves the
   /// cluster. The cluster hears of it when it has not changed again for `dampening`, and only if it
   /// is another value than before. False: this host has no cluster to tell.
@@ -204,10 +217,14 @@ class ActionContext {
 
   std::string notice_attribute() const { return "notice-" + std::string(resource_id()); }
 
+  /// Most names differ in the first character, which spares the search for their length.
+  static bool is_same(std::string_view name, const char* other) {
+    return (name.empty() || name.front() == *other) && name == other;
+  }
   static std::optional<std::string_view> find(std::span<const abi::NameValue> values,
                                               std::string_view name) {
     for (const abi::NameValue& item : values) {
-      if (name == item.name) {
+      if (is_same(name, item.name)) {
         return item.value;
       }
     }
@@ -267,6 +284,14 @@ struct Description {
   bool leaves_processes = false;
   /// The texts above are English; these are what they are in other languages.
   std::span<const Translation> translations = {};
+  /// The versions of the script of the same name with which the plugin was tested, as
+  /// VERSION=DIGEST, separated by spaces. `mainstay check` and `agent list` report any other script
+  /// with its digest, and a partial plugin then skips no monitor.
+  const char* tested_scripts = nullptr;
+  /// The script's defaults that the plugin implements although `parameters` lacks them: NAME=VALUE,
+  /// or NAME for any value, separated by spaces. If this is set, any other default that is not
+  /// empty or false makes the script run.
+  const char* script_defaults = nullptr;
 };
 
 namespace detail {
@@ -421,6 +446,8 @@ constexpr abi::Plugin make_record(const Description& text) {
   record.translations = text.translations.data();
   record.translation_count = text.translations.size();
   record.translation_size = sizeof(Translation);
+  record.tested_scripts = text.tested_scripts;
+  record.script_defaults = text.script_defaults;
   record.partial = requires {
     typename Agent::IsPartial;
   }

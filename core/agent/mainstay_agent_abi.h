@@ -97,6 +97,9 @@ struct ActionInput {
   void (*progress)(void* host, const char* text);
   /// 1 if the result of this action is no longer needed.
   std::int32_t (*is_cancelled)(void* host);
+  /// The code of the installed script of the same name and of its libraries, without comments and
+  /// indentation. Null if no such script is installed.
+  const char* script;
 };
 
 /// Memory of the host's; the plugin writes a NUL-terminated reason of at most the capacity.
@@ -167,6 +170,9 @@ struct Plugin {
                          ActionOutput*);
   /// 1: the plugin only assists the script of the same name. See mainstay_agent_partial.h.
   std::uint64_t partial;
+  /// Both may be null. See Description.
+  const char* tested_scripts;
+  const char* script_defaults;
 };
 
 }  // namespace abi

@@ -117,6 +117,9 @@ struct mainstay_action_input {
   void (*progress)(void* host, const char* text);
   /// 1 if the result of this action is no longer needed.
   int32_t (*is_cancelled)(void* host);
+  /// The code of the installed script of the same name and of its libraries, without comments and
+  /// indentation. NULL if no such script is installed.
+  const char* script;
 };
 
 /// The plugin sets the exit code, and may write a NUL-terminated reason of one line.
@@ -181,6 +184,10 @@ struct mainstay_plugin {
   /// 1 if the plugin only assists the script of the same name. It then receives only recurring
   /// monitors, and returns MAINSTAY_SUCCESS with the observed state as the reason, or declines.
   uint64_t partial;
+  /// The tested versions of the script of the same name: VERSION=DIGEST, separated by spaces.
+  const char* tested_scripts;
+  /// The script's defaults that the plugin implements: NAME=VALUE or NAME, separated by spaces.
+  const char* script_defaults;
 };
 
 __attribute__((visibility("default"))) extern const struct mainstay_plugin mainstay_agent_plugin;

@@ -12,6 +12,6 @@ string(REPLACE "@agent_template_files@" "${agent_template_files}" text "${text}"
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp CONTENT "${text}")
 
 mainstay_library(agent_kit
-  SOURCES agent_verdict.cpp checks.cpp conformance_run.cpp description.cpp metadata_rules.cpp project.cpp test_environment.cpp
+  SOURCES agent_verdict.cpp checks.cpp conformance_run.cpp description.cpp metadata_rules.cpp project.cpp stop_audit.cpp test_environment.cpp
           test_host.cpp unit_activation.cpp verdict.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
   DEPENDS mainstay_client)

@@ -19,6 +19,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/instance_limits.h"
+#include "core/executor/scripts.h"
 #include "core/fencing/fencing_config.h"
 #include "core/forecast/fencing_faults.h"
 #include "core/model/operation_codes.h"
@@ -83,16 +84,24 @@ Strings host_command(Strings arguments, AgentOutput output) {
   return arguments;
 }
 
+/// The file of the plugin for the step; empty for the script. The script of a fence agent supports
+/// more actions than its plugin, so it is preferred.
+Result<std::string> plugin_for(const Invocation& invocation, const model::AgentName& agent,
+                               const conformance::Step& step) {
+  if (agent.standard == "stonith" && executor::has_script(system_files(), {}, agent)) {
+    return std::string();
+  }
+  const auto implementation = step.meta.find("agent-implementation");
+  const bool is_script = implementation != step.meta.end() && implementation->second == "shell";
+  return invocation.agents().plugin_for(agent, step.parameters, is_script);
+}
+
 /// `fresh`: the cluster does not have the resource yet, so that this host may look around for what
 /// is in its way.
 Result<conformance::Answer> ask(const Invocation& invocation, const model::AgentName& agent,
                                 const conformance::Step& step, bool fresh, bool scripts,
                                 AgentOutput output = AgentOutput::errors) {
-  const auto implementation = step.meta.find("agent-implementation");
-  const bool script = implementation != step.meta.end() && implementation->second == "shell";
-  const auto plugin = agent.standard == "stonith"
-                          ? Result<std::string>(std::string())  // fence agents are scripts
-                          : invocation.agents().plugin_for(agent, step.parameters, script);
+  const auto plugin = plugin_for(invocation, agent, step);
   if (!plugin) {
     return plugin.error();
   }
@@ -150,12 +159,7 @@ std::string reason_without_secrets(const conformance::Step& step,
 void validate_alike(const Invocation& invocation, const model::AgentName& agent,
                     std::span<const conformance::Step> steps, Options& errors) {
   constexpr std::size_t kParallel = 16;
-  const auto implementation = steps[0].meta.find("agent-implementation");
-  const bool is_script = implementation != steps[0].meta.end() && implementation->second == "shell";
-  const auto plugin =
-      agent.standard == "stonith"
-          ? Result<std::string>(std::string())
-          : invocation.agents().plugin_for(agent, steps[0].parameters, is_script, true);
+  const auto plugin = plugin_for(invocation, agent, steps[0]);
   const bool is_strict = invocation.has("agent-validation");
   if (!plugin || (plugin->empty() && !is_strict)) {
     return;

@@ -269,8 +269,8 @@ std::vector<Check> checks_for(const Subject& subject) {
   return Maker(subject).all();
 }
 
-Step stop_step(const Subject& subject) {
-  return Maker(subject).step("stop");
+Step step_of(const Subject& subject, const std::string& action) {
+  return Maker(subject).step(action);
 }
 
 std::vector<Step> clean_up(const Subject& subject) {

@@ -60,8 +60,8 @@ inline constexpr const char* kSecond = "conformance-2";
 /// then nothing may be done to it.
 std::vector<Check> checks_for(const Subject& subject);
 
-/// Stops the first instance.
-Step stop_step(const Subject& subject);
+/// An action of the first instance that does not recur.
+Step step_of(const Subject& subject, const std::string& action);
 
 /// Stops both instances: after a check that did not hold.
 std::vector<Step> clean_up(const Subject& subject);

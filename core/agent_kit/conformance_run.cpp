@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/agent_kit/conformance_run.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 
 #include "core/agent_kit/metadata_rules.h"
+#include "core/agent_kit/stop_audit.h"
 #include "core/agent_kit/test_environment.h"
 #include "core/agent_kit/test_host.h"
 #include "core/base/format.h"
@@ -51,16 +53,21 @@ class CheckRun {
            const std::function<void(const Finding&)>& tell)
       : agent_(agent), host_(host), directory_(std::move(directory)), report_(tell) {}
 
-  std::vector<Finding> all() {
+  ConformanceReport all() {
     check_metadata();
-    if (check_actions()) {
+    const bool is_complete = check_actions();
+    if (is_complete) {
       const std::string obstacle = conformance::obstacle_to_second(agent_.subject);
       if (!obstacle.empty()) {
         found("two instances run side by side", {Outcome::left_out, obstacle});
       }
       found(slowest_, {});
     }
-    return std::move(findings_);
+    const bool has_failed = std::ranges::any_of(findings_, [](const Finding& finding) {
+      return finding.verdict.outcome == Outcome::failed;
+    });
+    return {std::move(findings_),
+            is_complete && !has_failed ? audit_stop(host_, agent_.subject, directory_) : Strings()};
   }
 
  private:
@@ -144,7 +151,7 @@ class CheckRun {
 
   /// A missing hint is no failure, because a watch may observe something that stop does not change.
   Verdict check_watch() {
-    const Check stop{.steps = {conformance::stop_step(agent_.subject)}};
+    const Check stop{.steps = {conformance::step_of(agent_.subject, "stop")}};
     if (Verdict stopped = conformance::judge(stop, {host_.run_elsewhere(stop.steps.front())});
         stopped.outcome != Outcome::held) {
       return stopped;
@@ -257,10 +264,13 @@ Result<Strings> host_command(const std::string& host_program, const TestedAgent&
     if (!cib) {
       return cib.error();
     }
-    return Strings{"/usr/bin/env", "CIB_file=" + *cib, host_program, "--plugin",
-                   agent.file,     "--state-dir",      directory};
+    return Strings{"/usr/bin/env",     audit_variable(directory),
+                   "CIB_file=" + *cib, host_program,
+                   "--plugin",         agent.file,
+                   "--state-dir",      directory};
   }
-  Strings command = {host_program, "--shell", "--state-dir", directory};
+  Strings command = {
+      "/usr/bin/env", audit_variable(directory), host_program, "--shell", "--state-dir", directory};
   if (!agent.is_installed || agent::has_action(agent.subject.info, "promote")) {
     if (const Status staged = stage_script(directory, agent.name, agent.file); !staged) {
       return staged.error();
@@ -327,9 +337,8 @@ Result<TestedAgent> find_tested_agent(const std::string& host_program, const std
   return tested;
 }
 
-Result<std::vector<Finding>> run_conformance(const std::string& host_program,
-                                             const TestedAgent& agent,
-                                             const std::function<void(const Finding&)>& tell) {
+Result<ConformanceReport> run_conformance(const std::string& host_program, const TestedAgent& agent,
+                                          const std::function<void(const Finding&)>& tell) {
   const TemporaryDirectory state;  // files of what is tested must not meet those of the cluster
   if (state.path().empty()) {
     return fail_errno("cannot create a temporary state directory for the test");

@@ -35,10 +35,14 @@ struct Finding {
   conformance::Verdict verdict;
 };
 
+struct ConformanceReport {
+  std::vector<Finding> findings;
+  Strings warnings;  ///< see stop_audit.h
+};
+
 /// Starts and stops the resource many times. `tell` takes each finding as soon as it is there.
 /// Nothing is done to a resource that runs already. Errors: it cannot be tested at all.
-Result<std::vector<Finding>> run_conformance(const std::string& host_program,
-                                             const TestedAgent& agent,
-                                             const std::function<void(const Finding&)>& tell);
+Result<ConformanceReport> run_conformance(const std::string& host_program, const TestedAgent& agent,
+                                          const std::function<void(const Finding&)>& tell);
 
 }  // namespace mainstay::cli

@@ -10,6 +10,7 @@
 #include "core/base/words.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/executor/catalog.h"
+#include "core/executor/scripts.h"
 #include "ocf-compat/metadata_parser.h"
 #include "ocf-compat/shell_agent.h"
 
@@ -34,6 +35,11 @@ std::string agent_suggestion(const std::string& type, const Strings& agents) {
   }
   const std::string nearest = nearest_word(type, types);
   return nearest.empty() || nearest == type ? "" : ". Did you mean '" + nearest + "'?";
+}
+
+Result<executor::Catalog> catalog_of(const Strings& command) {
+  const auto ended = run_captured(command);
+  return ended ? executor::parse_catalog(ended->output) : ended.error();
 }
 
 }  // namespace
@@ -61,7 +67,14 @@ Result<std::vector<std::string>> AgentDescriptions::list(std::string_view wanted
 }
 
 Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& name) const {
-  auto ended = run_captured({program_, "--describe", name.text()});
+  return metadata(name, {});
+}
+
+Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& name,
+                                                     const Strings& options) const {
+  Strings command = {program_, "--describe", name.text()};
+  command.insert(command.end(), options.begin(), options.end());
+  auto ended = run_captured(command);
   if (!ended) {
     return within(blame(name), ended.error());
   }
@@ -78,16 +91,31 @@ Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& nam
   return info && name.standard == "stonith" ? cib_edit::as_device(std::move(*info)) : info;
 }
 
-Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
-                                                  const Options& parameters, bool script,
-                                                  bool by_file_name) const {
-  const auto ended =
-      run_captured(by_file_name ? Strings{program_, "--agent", name.text(), "--catalog"}
-                                : Strings{program_, "--catalog"});
-  if (!ended) {
-    return ended.error();
+Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& name,
+                                                     const Options& parameters) const {
+  Strings names;
+  for (const auto& [parameter, value] : parameters) {
+    names.push_back(parameter);
   }
-  const auto catalog = executor::parse_catalog(ended->output);
+  return name.standard == "ocf" ? metadata(name, {"--parameters=" + join(names, ",")})
+                                : describe(name);
+}
+
+Strings AgentDescriptions::untested_scripts(const Strings& agents) const {
+  Strings notices;
+  const executor::Catalog catalog = catalog_of({program_, "--catalog"}).value_or({});
+  for (const executor::NativeAgent& plugin : catalog.agents) {
+    const model::AgentName name{plugin.standard, plugin.provider, plugin.type};
+    if (!plugin.script_notice.empty() && std::ranges::count(agents, name.text()) > 0) {
+      notices.push_back(plugin.script_notice);
+    }
+  }
+  return notices;
+}
+
+Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
+                                                  const Options& parameters, bool script) const {
+  const auto catalog = catalog_of({program_, "--agent", name.text(), "--catalog"});
   if (!catalog) {
     return catalog.error();
   }
@@ -97,7 +125,7 @@ Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
   request.force_shell = script;
   const executor::Route route =
       executor::route(*catalog, request, [](const model::AgentName& wanted) {
-        return ocf::script_exists({}, wanted.provider, wanted.type);
+        return executor::has_script(system_files(), {}, wanted);
       });
   if (!route.missing.empty()) {
     return fail(Errc::not_found, route.missing);
@@ -108,6 +136,9 @@ Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
 Result<model::AgentName> AgentDescriptions::complete(const std::string& name) const {
   if (name.find(':') != std::string::npos) {
     return model::AgentName::parse(name);
+  }
+  if (ocf::script_exists({}, "heartbeat", name)) {  // Listing all agents is slow.
+    return model::AgentName::parse("ocf:heartbeat:" + name);
   }
   auto known = list("ocf");
   if (!known) {

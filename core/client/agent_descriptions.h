@@ -24,15 +24,20 @@ class AgentDescriptions {
   Result<agent::AgentInfo> metadata(const model::AgentName& name) const;
   /// The same, and what else the cluster reads of a fencing device.
   Result<agent::AgentInfo> describe(const model::AgentName& name) const;
+  /// The same, but faster, because it may leave out parameters that are not among `parameters`.
+  Result<agent::AgentInfo> describe(const model::AgentName& name, const Options& parameters) const;
+  /// A sentence for each of these agents whose plugin was not tested with the installed script.
+  Strings untested_scripts(const Strings& agents) const;
   /// The file of the plugin that the cluster would use with these parameters; empty: the script.
-  /// `by_file_name` is faster, but may choose otherwise if two plugins implement the agent.
   Result<std::string> plugin_for(const model::AgentName& name, const Options& parameters,
-                                 bool script, bool by_file_name = false) const;
+                                 bool script) const;
   /// A name without class and provider is looked for among the known ones: ocf:heartbeat, then
   /// ocf:pacemaker, then any.
   Result<model::AgentName> complete(const std::string& name) const;
 
  private:
+  Result<agent::AgentInfo> metadata(const model::AgentName& name, const Strings& options) const;
+
   std::string program_;
 };
 

@@ -45,7 +45,8 @@ auto count(const std::vector<Finding>& findings, Outcome outcome) {
                        [&](const Finding& finding) { return finding.verdict.outcome == outcome; });
 }
 
-std::string findings_json(const TestedAgent& agent, const std::vector<Finding>& findings) {
+std::string findings_json(const TestedAgent& agent, const ConformanceReport& report) {
+  const std::vector<Finding>& findings = report.findings;
   OrderedJson checks = OrderedJson::array();
   for (const Finding& finding : findings) {
     checks.push_back({{"check", finding.claim},
@@ -58,26 +59,31 @@ std::string findings_json(const TestedAgent& agent, const std::vector<Finding>& 
                            {"held", count(findings, Outcome::held)},
                            {"failed", count(findings, Outcome::failed)},
                            {"left_out", count(findings, Outcome::left_out)},
-                           {"checks", checks}};
+                           {"checks", checks},
+                           {"warnings", report.warnings}};
   return to_document(all);
 }
 
 int report(const Invocation& invocation, const TestedAgent& agent) {
-  const auto findings =
+  const auto tested =
       run_conformance(libexec_program("mainstay-agent-host"), agent, [&](const Finding& finding) {
         if (!invocation.has("json")) {
           print(finding_text(finding));
         }
       });
-  if (!findings) {
-    return print_error(findings.error());
+  if (!tested) {
+    return print_error(tested.error());
   }
-  const auto failed = count(*findings, Outcome::failed);
+  const std::vector<Finding>& findings = tested->findings;
+  const auto failed = count(findings, Outcome::failed);
   if (invocation.has("json")) {
-    print(findings_json(agent, *findings));
+    print(findings_json(agent, *tested));
   } else {
-    print(formatted("{} checks: {} ok, {} failed, {} skipped\n", findings->size(),
-                    count(*findings, Outcome::held), failed, count(*findings, Outcome::left_out)));
+    for (const std::string& warning : tested->warnings) {
+      print(formatted("{:<8}  {}\n", "warning", warning));
+    }
+    print(formatted("{} checks: {} ok, {} failed, {} skipped\n", findings.size(),
+                    count(findings, Outcome::held), failed, count(findings, Outcome::left_out)));
   }
   return failed == 0 ? kDone : kFailed;
 }

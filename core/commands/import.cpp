@@ -22,6 +22,8 @@
 #include "core/hosts/cluster_hosts.h"
 #include "core/report/config/import_text.h"
 #include "core/report/plan/what_if.h"
+#include "ocf-compat/environment.h"
+#include "ocf-compat/site_environment.h"
 
 namespace mainstay::cli {
 namespace {
@@ -62,7 +64,6 @@ std::map<std::string, std::string> unknown_agents(const Invocation& invocation,
 }
 
 report::PacemakerHost this_host() {
-  constexpr std::size_t kMaxSettings = 1UL << 20U;
   report::PacemakerHost host;
   std::error_code ignored;
   for (const auto& entry :
@@ -72,8 +73,11 @@ report::PacemakerHost this_host() {
     }
   }
   std::ranges::sort(host.drop_ins);
-  for (const char* path : {"/etc/default/pacemaker", "/etc/sysconfig/pacemaker"}) {
-    host.settings += read_file(path, kMaxSettings).value_or("") + "\n";
+  for (const char* path : ocf::kSiteEnvironmentFiles) {
+    for (const ocf::Assignment& each : ocf::read_environment_file(path)) {
+      host.settings.push_back(
+          {path, each.line, each.name, each.has_valid_name(), ocf::reaches_agents(each.name)});
+    }
   }
   return host;
 }

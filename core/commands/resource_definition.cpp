@@ -26,8 +26,10 @@ namespace {
 
 /// The description, or nothing with a warning when --force allows to go on without.
 Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
-                                                  const model::AgentName& name) {
-  auto info = invocation.agents().describe(name);
+                                                  const model::AgentName& name,
+                                                  const std::optional<Options>& parameters = {}) {
+  auto info = parameters ? invocation.agents().describe(name, *parameters)
+                         : invocation.agents().describe(name);
   if (info) {
     return std::optional(*info);
   }
@@ -92,7 +94,7 @@ int create_resource(const Invocation& invocation) {
     print_notice("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent +
                  "')");
   }
-  const auto info = described(invocation, *name);
+  const auto info = described(invocation, *name, arguments->parameters);
   if (!info) {
     return print_error(info.error());
   }

@@ -484,7 +484,10 @@ class AgentExecutor::Engine {
       send_to(script_host(job->request.agent), job);
       return true;
     }
-    verdict.exit_code = model::kOcfErrConfigured;
+    // Other nodes may have the script. A probe with this result also keeps the resource from
+    // starting here, so that no stop can fail.
+    verdict.status = model::OperationStatus::not_installed;
+    verdict.exit_code = model::kOcfErrInstalled;
     job->outcome.note = "these parameters require the agent's script, which is not installed";
     return false;
   }

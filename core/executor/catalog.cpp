@@ -46,7 +46,8 @@ std::string unknown_parameter(const NativeAgent& agent, const model::ActionReque
     }
     const bool of_the_cluster =
         name == "OCF_CHECK_LEVEL" || name.starts_with("CRM_meta_") || name == "crm_feature_set" ||
-        (agent.standard == "stonith" && (name.starts_with("pcmk_") || name == "action"));
+        (agent.standard == "stonith" && (name.starts_with("pcmk_") || name == "action" ||
+                                         name == "provides" || name == "stonith-timeout"));
     if (!of_the_cluster && std::find(agent.parameters.begin(), agent.parameters.end(), name) ==
                                agent.parameters.end()) {
       return name;
@@ -77,6 +78,7 @@ NativeAgent agent_of(const Json& item) {
   }
   agent.contained = item.value("contained", false);
   agent.partial = item.value("partial", false);
+  agent.script_notice = item.value("script_notice", "");
   return agent;
 }
 

@@ -18,9 +18,10 @@ struct NativeAgent {
   std::string provider;
   std::string type;  ///< "*": every type of the class
   std::vector<std::string> parameters;
-  bool contained = false;  ///< whatever its processes have started ends with its host
-  bool partial = false;    ///< it only assists the script of the same name
-  bool gone = false;       ///< from the disk; its host still runs
+  bool contained = false;          ///< whatever its processes have started ends with its host
+  bool partial = false;            ///< it only assists the script of the same name
+  bool gone = false;               ///< from the disk; its host still runs
+  std::string script_notice = {};  ///< a sentence if it was not tested with the installed script
 };
 
 /// A file that is no usable plugin, and why.

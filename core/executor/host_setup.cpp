@@ -24,10 +24,8 @@ HostSlot::Setup host_setup(const AgentExecutorOptions& options, const Catalog& c
   if (!is_plugin(host)) {
     setup.name = host.empty() ? "shell agents" : "fence agents";
     setup.grace = kShellGrace;
-    setup.arguments = {options.host_program, "--shell",
-                       "--ocf-root",         options.scripts.ocf_root,
-                       "--init-dir",         options.scripts.init_directory(),
-                       "--fence-dir",        options.scripts.fence_directory()};
+    setup.arguments = {options.host_program, "--shell", "--init-dir",
+                       options.scripts.init_directory()};
     for (const auto& [option, path] : {std::pair("--process-records", options.processes_directory),
                                        std::pair("--resource-cgroups", options.cgroup)}) {
       if (!path.empty()) {
@@ -49,8 +47,9 @@ HostSlot::Setup host_setup(const AgentExecutorOptions& options, const Catalog& c
     setup.arguments.insert(setup.arguments.end(), {"--action-records", options.actions_directory});
   }
   setup.arguments.insert(setup.arguments.end(),
-                         {"--state-dir", options.state_directory, "--secrets-dir",
-                          options.scripts.secrets_directory()});
+                         {"--ocf-root", options.scripts.ocf_root, "--fence-dir",
+                          options.scripts.fence_directory(), "--state-dir", options.state_directory,
+                          "--secrets-dir", options.scripts.secrets_directory()});
   return setup;
 }
 

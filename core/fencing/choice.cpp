@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/agent/fence_actions.h"
 #include "core/base/format.h"
 
 namespace mainstay::fencing {
@@ -262,8 +263,7 @@ class Choice {
     if (device.unfences || device.kind == DeviceKind::watchdog) {
       return true;
     }
-    const auto reported = device.parameters.find("pcmk_reboot_action");
-    return reported != device.parameters.end() && reported->second == "off";
+    return agent::replaced_fence_action(device.parameters, "reboot") == "off";
   }
 
   /// `action`: only the attempts of that action count.

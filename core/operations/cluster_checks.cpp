@@ -294,6 +294,11 @@ Findings check_resources(const forecast::Situation& cluster, const std::string& 
   for (const AgentFact& fact : facts.agents) {
     check_agent(findings, cluster.state, node, fact);
   }
+  for (const std::string& script : facts.untested_scripts) {
+    findings.push_back({Check::agents, Severity::notice, node, formatted("on {}, {}", node, script),
+                        "Upgrade mainstay. To run the script instead of the plugin, set the meta "
+                        "attribute agent-implementation=shell"});
+  }
   if (facts.agents_left_out > 0) {
     findings.push_back(
         {Check::agents, Severity::warning, node,
@@ -317,7 +322,9 @@ Findings check_configuration(const forecast::Situation& cluster) {
     const bool is_error = line.find("\terror: ") != std::string::npos;
     // check_fencing_setup() has reported the lines about fencing.
     if (!line.starts_with("(fencing)") && !(is_error && line.starts_with("(unpack_resources)"))) {
-      findings.push_back({Check::configuration, is_error ? Severity::error : Severity::warning, "",
+      const Severity otherwise =
+          line.find("\tnotice: ") != std::string::npos ? Severity::notice : Severity::warning;
+      findings.push_back({Check::configuration, is_error ? Severity::error : otherwise, "",
                           line.substr(text + 2),
                           "Correct the configuration, then run: mainstay verify"});
     }

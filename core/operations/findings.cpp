@@ -33,7 +33,8 @@ constexpr auto kCheckNames = std::to_array<CheckName>({
 });
 
 const char* severity_text(Severity severity) {
-  return severity == Severity::error ? "error" : "warning";
+  constexpr std::array kNames = {"notice", "warning", "error"};
+  return kNames.at(static_cast<std::size_t>(severity));
 }
 
 Findings findings_of(const CheckReport& report, Check check) {
@@ -45,7 +46,8 @@ Findings findings_of(const CheckReport& report, Check check) {
 
 const char* result_of(const CheckReport& report, Check check) {
   const Findings own = findings_of(report, check);
-  return !own.empty()                     ? severity_text(own.front().severity)
+  const Severity worst = own.empty() ? Severity::notice : own.front().severity;
+  return worst != Severity::notice        ? severity_text(worst)
          : report.skipped.contains(check) ? "skipped"
                                           : "ok";
 }
@@ -89,6 +91,7 @@ std::string check_text(const CheckReport& report) {
 std::string check_json(const CheckReport& report) {
   OrderedJson checks = OrderedJson::array();
   OrderedJson findings = OrderedJson::array();
+  OrderedJson notices = OrderedJson::array();
   for (const auto& [check, id, subject] : kCheckNames) {
     OrderedJson entry = {{"id", id}, {"result", result_of(report, check)}};
     if (const auto skipped = report.skipped.find(check); skipped != report.skipped.end()) {
@@ -96,18 +99,20 @@ std::string check_json(const CheckReport& report) {
     }
     checks.push_back(std::move(entry));
     for (const Finding& finding : findings_of(report, check)) {
-      findings.push_back({{"check", id},
-                          {"severity", severity_text(finding.severity)},
-                          {"node", finding.node},
-                          {"problem", finding.problem},
-                          {"remedy", finding.remedy}});
+      OrderedJson& list = finding.severity == Severity::notice ? notices : findings;
+      list.push_back({{"check", id},
+                      {"severity", severity_text(finding.severity)},
+                      {"node", finding.node},
+                      {"problem", finding.problem},
+                      {"remedy", finding.remedy}});
     }
   }
   return to_document({{"nodes", report.nodes},
                       {"errors", report.count(Severity::error)},
                       {"warnings", report.count(Severity::warning)},
                       {"checks", checks},
-                      {"findings", findings}});
+                      {"findings", findings},
+                      {"notices", notices}});
 }
 
 }  // namespace mainstay::operations

@@ -26,7 +26,8 @@ enum class Check : std::uint8_t {
   failover,
 };
 
-enum class Severity : std::uint8_t { warning, error };
+/// A notice changes neither the result of a check nor the exit code.
+enum class Severity : std::uint8_t { notice, warning, error };
 
 struct Finding {
   Check check = Check::access;

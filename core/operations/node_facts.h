@@ -89,6 +89,7 @@ struct ResourceFacts {
   std::int64_t agents_left_out = 0;  ///< because the time limit was reached
   std::vector<UnitFact> units = {};
   std::vector<DeviceFact> devices = {};
+  Strings untested_scripts = {};  ///< a sentence for each script that its plugin does not know
 };
 
 /// For the questions and the three kinds of facts. Errors: Errc::invalid_input.

@@ -71,9 +71,9 @@ Result<HostOutcome> perform_request(const Invocation& invocation, const std::str
 }  // namespace
 
 HostOutcome check_outcome(const operations::CheckReport& report, bool as_json) {
-  return {report.count(operations::Severity::error) > 0 ? kConfigInvalid
-          : report.findings.empty()                     ? kDone
-                                                        : kOnlyWarnings,
+  return {report.count(operations::Severity::error) > 0      ? kConfigInvalid
+          : report.count(operations::Severity::warning) == 0 ? kDone
+                                                             : kOnlyWarnings,
           as_json ? check_json(report) : check_text(report)};
 }
 

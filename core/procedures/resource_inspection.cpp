@@ -60,6 +60,15 @@ AgentFact inspect_agent(const Invocation& invocation, const cib::Document& cib, 
   return fact;
 }
 
+Strings agent_names(const Inspections& wanted) {
+  Strings names;
+  std::ranges::transform(wanted.agents, std::back_inserter(names), &AgentFact::agent);
+  for (const operations::DeviceUse& use : wanted.devices) {
+    names.push_back(use.device.agent.text());
+  }
+  return names;
+}
+
 /// systemctl prints the units in the order of its arguments, with an empty line between two.
 /// A unit about which it prints nothing has no properties.
 std::map<std::string, Options> unit_properties(const Strings& units) {
@@ -197,6 +206,7 @@ ResourceFacts inspect_resources(const Invocation& invocation) {
   const Inspections wanted = own_inspections(*at);
   ResourceFacts facts{.has_configuration = true};
   inspect_units(facts, wanted);
+  facts.untested_scripts = invocation.agents().untested_scripts(agent_names(wanted));
   const auto begin = std::chrono::steady_clock::now();
   const auto elapsed = [begin] {
     return std::chrono::duration_cast<Duration>(std::chrono::steady_clock::now() - begin);

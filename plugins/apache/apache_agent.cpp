@@ -160,8 +160,9 @@ std::variant<ApacheAgent::Target, ActionResult> ApacheAgent::prepare(const Actio
       target != nullptr && target->distribution != nullptr) {
     const auto files = pid_files(context, *target->distribution, target->config_file);
     if (const int pid = find_outside(target->unit, files); pid != 0) {
-      return ActionResult::decline("the running web server (process " + std::to_string(pid) +
-                                   ") was not started by " + target->unit);
+      const std::string why = "the running web server (process " + std::to_string(pid) +
+                              ") was not started by " + target->unit;
+      return context.has_script() ? ActionResult::decline(why) : ActionResult::failed(why);
     }
   }
   return found;
@@ -208,6 +209,9 @@ ActionResult ApacheAgent::start(const ActionContext& context) {
     return *target.complaint;
   }
   const bool was_running = control_.monitor(context, target.unit).code == OcfExitCode::success;
+  if (!was_running && target.distribution != nullptr) {
+    remove_stale(pid_files(context, *target.distribution, target.config_file));
+  }
   auto started = control_.start(context, target.unit);
   if (started.code == OcfExitCode::success) {
     // One that has run before is left to the monitor, as by the script.

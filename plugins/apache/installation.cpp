@@ -87,11 +87,23 @@ int find_outside(const std::string& unit, const std::vector<std::string>& pid_fi
   return 0;
 }
 
-bool shows_error_pages(const std::string& client) {
+void remove_stale(const std::vector<std::string>& pid_files) {
+  for (const std::string& file : pid_files) {
+    const int pid = file.starts_with('/') ? pid_in(file) : 0;
+    if (pid > 0 && !is_web_server(pid)) {
+      ::unlink(file.c_str());
+    }
+  }
+}
+
+bool shows_error_pages(const std::string& client, bool prefers_curl) {
   if (!client.empty()) {
     return client == "curl";
   }
-  return !is_program("/usr/bin/wget") && !is_program("/usr/local/bin/wget");
+  const auto has = [](const std::string& name) {
+    return is_program("/usr/bin/" + name) || is_program("/usr/local/bin/" + name);
+  };
+  return (prefers_curl && has("curl")) || !has("wget");
 }
 
 }  // namespace mainstay::apache

@@ -28,8 +28,12 @@ std::optional<std::string> find_program(const std::string& configured);
 /// script, or an administrator, has started.
 int find_outside(const std::string& unit, const std::vector<std::string>& pid_files);
 
-/// Whether the script would get to see an error page: its client, where none is configured, is wget
-/// if there is one, which shows none; curl does.
-bool shows_error_pages(const std::string& client);
+/// Removes each PID file that names no web server. httpd does not start while any process has the
+/// number in its PID file.
+void remove_stale(const std::vector<std::string>& pid_files);
+
+/// Whether the script would get to see an error page: its client, where none is configured, is the
+/// preferred one if that is installed. wget shows none; curl does.
+bool shows_error_pages(const std::string& client, bool prefers_curl);
 
 }  // namespace mainstay::apache

@@ -37,7 +37,9 @@ std::string defect(const ActionContext& context, const std::string& url, const s
     return {};
   }
   const std::string status = " (status " + std::to_string(page->status) + ")";
-  if (page->status >= kFirstError && !shows_error_pages(std::string(context.parameter("client")))) {
+  if (page->status >= kFirstError &&
+      !shows_error_pages(std::string(context.parameter("client")),
+                         context.script_contains("echo \"curl\"\nelif which wget"))) {
     return url + " returned an HTTP error" + status;
   }
   const auto match = has_match(page->body, regex);

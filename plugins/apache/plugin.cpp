@@ -93,6 +93,8 @@ constexpr Description kDescription{
     // The server is systemd's; these are for apache2ctl configtest, for configurations of others,
     // and to see where the server listens.
     .capabilities = "CAP_CHOWN CAP_DAC_OVERRIDE CAP_SYS_PTRACE",
+    .tested_scripts = "4.12=1f759e612328 4.16/4.18=5941a818763e",
+    .script_defaults = "configfile httpd testregex envfiles",
 };
 
 }  // namespace

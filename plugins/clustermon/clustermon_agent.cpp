@@ -71,6 +71,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .leaves_processes = true,
+    .tested_scripts = "2.1.5=5fab98e2d4a8 3.0.0=b4c97aa613a7 3.0.3=46f84840d35f",
+    .script_defaults = "pidfile htmlfile",
 };
 
 constexpr std::size_t kMaxFile = 65'536;
@@ -92,13 +94,17 @@ int update_seconds(const ActionContext& context) {
   return update < 1000 ? update : update / 1000;
 }
 
-/// The process, if it is a crm_mon with this PID file.
-std::optional<agent::Process> as_daemon(int pid, const pseudo::StateFile& file) {
+/// The process, if it is the resource's crm_mon. Newer scripts do not pass it the PID file.
+std::optional<agent::Process> as_daemon(int pid, const ActionContext& context) {
   const auto daemon = agent::find_process(pid);
   const std::string command =
       read_file("/proc/" + std::to_string(pid) + "/cmdline", kMaxFile).value_or("");
   const std::size_t program = command.find(std::string("crm_mon") + '\0');
-  const bool is_ours = command.find('\0' + file.path() + '\0', program) != std::string::npos;
+  const auto has = [&](const std::string& word) {
+    return command.find('\0' + word + '\0', program) != std::string::npos;
+  };
+  const bool is_ours = has(pid_file(context).path()) ||
+                       (!has("-p") && has("--output-to=" + file_of(context, "htmlfile", ".html")));
   return is_ours ? daemon : std::nullopt;
 }
 
@@ -107,17 +113,17 @@ std::optional<agent::Process> as_daemon(int pid, const pseudo::StateFile& file) 
 std::optional<agent::Process> find_daemon(const ActionContext& context) {
   const pseudo::StateFile file = pid_file(context);
   return as_daemon(
-      file.exists() ? leading_number<int>(read_file(file.path(), kMaxFile).value_or("")) : 0, file);
+      file.exists() ? leading_number<int>(read_file(file.path(), kMaxFile).value_or("")) : 0,
+      context);
 }
 
 /// Also finds a crm_mon whose PID file was removed, as the cleanup of /tmp does. A container can
 /// have a PID file with the same path.
 std::optional<agent::Process> search_daemon(const ActionContext& context) {
   std::optional<agent::Process> daemon = find_daemon(context);
-  const pseudo::StateFile file = pid_file(context);
   for (const pid_t pid : daemon ? std::vector<pid_t>() : agent::detail::all_pids()) {
     std::error_code gone;
-    if (const auto found = as_daemon(pid, file);
+    if (const auto found = as_daemon(pid, context);
         found && std::filesystem::equivalent("/proc/" + std::to_string(pid) + "/ns/mnt",
                                              "/proc/self/ns/mnt", gone)) {
       daemon = found;

@@ -60,6 +60,8 @@ constexpr agent::Description kDescription{
     .longdesc = "Runs dlm_controld, which GFS2 and lvmlockd require. Use it as an anonymous clone.",
     .parameters = kParameters,
     .actions = kActions,
+    .tested_scripts = "2.1.5=92c3d430dff4",
+    .script_defaults = "",
 };
 
 constexpr const char* kConfigfs = "/sys/kernel/config";

@@ -58,6 +58,8 @@ constexpr Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
+    .tested_scripts = "4.12=850f214901e3 4.16/4.18=db7a25e9276c",
+    .script_defaults = "",
 };
 
 /// Digits and at most one point; as the script, which lets "" and "." pass, and waits for neither.

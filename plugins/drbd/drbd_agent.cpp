@@ -119,7 +119,11 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
 });
 
 constexpr agent::Description kDescription{
-    .provider = "linbit", .type = "drbd", .parameters = kParameters};
+    .provider = "linbit",
+    .type = "drbd",
+    .parameters = kParameters,
+    .tested_scripts = "9.22=800738230067",
+};
 
 }  // namespace
 }  // namespace mainstay::drbd

@@ -67,6 +67,8 @@ constexpr Description kDescription{
     .actions = kActions,
     .capabilities = "",
     .translations = kTranslations,
+    .tested_scripts = "4.12/4.16/4.18=c2272539d2c1",
+    .script_defaults = "state",
 };
 
 class DummyAgent final : public mainstay::agent::ResourceAgent {

@@ -82,6 +82,8 @@ constexpr Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
+    .tested_scripts = "2.1.5=a530a25cc236 3.0.0/3.0.3=704a901c4ac7",
+    .script_defaults = "state",
 };
 
 constexpr std::chrono::seconds kSlowMonitor{30};

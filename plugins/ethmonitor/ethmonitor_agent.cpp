@@ -93,6 +93,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_NET_RAW",
+    .tested_scripts = "4.12=84ca0f650b93 4.16/4.18=8b8945265ea9",
+    .script_defaults = "",
 };
 
 pseudo::StateFile state_file(const ActionContext& context) {

@@ -35,21 +35,35 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = power::kActions,
     .capabilities = "",
+    .tested_scripts = "4.12=edd8ce7f1442 4.16/4.17=393e8d243b7c",
+    .script_defaults =
+        "action plug_separator login_timeout power_timeout power_wait shell_timeout "
+        "stonith_status_sleep retry_on ipmitool_path ipmitool_timeout sudo_path",
 };
 
 class IpmilanAgent final : public power::PowerAgent {
+  Status check(const ActionContext& context) const override {
+    const std::string level = lower_case(context.parameter("privlvl"));
+    const std::string method = lower_case(context.parameter("method"));
+    if (!power::is_enabled(context.parameter("lanplus")) || context.parameter("cipher") != "3" ||
+        (level != "operator" && level != "administrator") ||
+        power::parameter(context, "ip", "ipaddr").empty()) {
+      return fail(Errc::unsupported,
+                  "the native agent requires ip, lanplus=1, cipher=3, and privlvl=operator or "
+                  "privlvl=administrator");
+    }
+    if ((method != "onoff" && method != "cycle") || !power::port_of(context)) {
+      return fail(Errc::unsupported, "the value of method or ipport requires the script");
+    }
+    return Done{};
+  }
+
   Result<std::unique_ptr<power::PowerSwitch>> connect(const ActionContext& context,
                                                       power::Clock::time_point deadline) override {
     constexpr unsigned kOperator = 3;
     constexpr unsigned kAdministrator = 4;
     const std::string level = lower_case(context.parameter("privlvl"));
     const std::string host = power::parameter(context, "ip", "ipaddr");
-    if (!power::is_enabled(context.parameter("lanplus")) || context.parameter("cipher") != "3" ||
-        (level != "operator" && level != "administrator") || host.empty()) {
-      return fail(Errc::unsupported,
-                  "the native agent requires ip, lanplus=1, cipher=3, and privlvl=operator or "
-                  "privlvl=administrator");
-    }
     Result<std::string> address = power::resolve(host, deadline);
     if (!address) {
       return address.error();

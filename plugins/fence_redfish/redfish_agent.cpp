@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith:fence_redfish. The script serves every parameter that is not listed here.
+#include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <utility>
 
-#include "core/base/number.h"
+#include "core/base/format.h"
 #include "plugins/fence_redfish/https_client.h"
 
 namespace mainstay::redfish {
@@ -39,6 +41,10 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = power::kActions,
     .capabilities = "",
+    .tested_scripts = "4.12=e274a1bd57f7 4.16/4.17=40230015f504",
+    .script_defaults =
+        "action plug_separator login_timeout power_timeout power_wait shell_timeout "
+        "stonith_status_sleep retry_on redfish-uri=/redfish/v1 ssl=1 gnutlscli_path",
 };
 
 Result<std::string> text_at(const Result<Json>& document, const std::string& pointer) {
@@ -101,14 +107,26 @@ class System final : public power::PowerSwitch {
 };
 
 class RedfishAgent final : public power::PowerAgent {
+  Status check(const ActionContext& context) const override {
+    const std::string host = power::parameter(context, "ip", "ipaddr");
+    if (host.empty() || std::ranges::count(host, ':') == 1 || !power::port_of(context)) {
+      return fail(Errc::unsupported,
+                  "the native agent requires ip without a port, and a numeric ipport");
+    }
+    // The script's HTTP library reads these.
+    for (const char* name : {"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY",
+                             "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"}) {
+      const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe)
+      if (value != nullptr && *value != '\0' && context.has_script()) {
+        return fail(Errc::unsupported, formatted("the variable {} requires the script", name));
+      }
+    }
+    return Done{};
+  }
+
   Result<std::unique_ptr<power::PowerSwitch>> connect(const ActionContext& context,
                                                       Clock::time_point deadline) override {
     const std::string host = power::parameter(context, "ip", "ipaddr");
-    const auto parsed_port = parse_number<unsigned short>(context.parameter("ipport"));
-    const unsigned short port = parsed_port.value_or(0);
-    if (host.empty() || !parsed_port) {
-      return fail(Errc::unsupported, "the native agent requires ip and a numeric ipport");
-    }
     const Result<std::string> address = power::resolve(host, deadline);
     if (!address) {
       return address.error();
@@ -116,7 +134,7 @@ class RedfishAgent final : public power::PowerAgent {
     auto system = std::make_unique<System>(
         Server{.host = host,
                .address = *address,
-               .port = port,
+               .port = power::port_of(context).value_or(0),
                .user = power::parameter(context, "username", "login"),
                .password = power::parameter(context, "password", "passwd"),
                .verifies_certificate = !power::is_enabled(context.parameter("ssl_insecure"))},

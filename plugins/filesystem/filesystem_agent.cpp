@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plugins/filesystem/filesystem_agent.h"
 
+#include <sys/mount.h>
 #include <sys/utsname.h>
 
 #include <algorithm>
@@ -11,11 +12,11 @@
 #include <sstream>
 #include <utility>
 
+#include "core/agent/mainstay_agent_start_record.h"
 #include "plugins/filesystem/device_check.h"
 #include "plugins/filesystem/mount_watch.h"
 #include "plugins/filesystem/mounted_device.h"
 #include "plugins/shared/process/program.h"
-#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::filesystem {
 namespace {
@@ -32,6 +33,9 @@ constexpr milliseconds kReserve{1000};
 constexpr std::chrono::seconds kFastStop{6};
 /// For an unmount at the end of the time.
 constexpr std::chrono::steady_clock::duration kTry = milliseconds(200);
+
+constexpr const char* kDetached =
+    "the filesystem is still in use after a lazy unmount or in another mount namespace";
 
 std::string node_name() {
   utsname host{};
@@ -75,12 +79,16 @@ Reach reach_of(const std::vector<Mount>& mounts, const Mount& mount, bool is_bin
   return is_bind || others != 0 ? Reach::mount : Reach::filesystem;
 }
 
-state::StartRecord record_of(const ActionContext& context, const Settings& settings) {
+agent::StartRecord record_of(const ActionContext& context, const Settings& settings) {
   return {context, {"Filesystem", settings.device, settings.directory}};
 }
 
 std::string describe(const Mount& mount) {
   return mount.source + " (" + mount.fstype + ")";
+}
+
+ActionResult half_stopped(const Mount& mount) {
+  return ActionResult::failed("an unfinished stop has moved the filesystem to " + mount.target);
 }
 
 }  // namespace
@@ -108,6 +116,14 @@ std::variant<FilesystemAgent::Target, ActionResult> FilesystemAgent::prepare(
     if (!none) {
       target.mount_point = canonical;
     }
+  }
+  if (target.mount_point == "/" &&
+      context.action() != "validate-all") {  // A stop would end every process.
+    return context.refuse("the cluster cannot manage the root filesystem");
+  }
+  if (settings.moves_before_unmount && !target.mount_point.empty()) {
+    target.hidden_point = target.mount_point;
+    target.hidden_point.insert(target.hidden_point.rfind('/') + 1, ".");
   }
   if (const auto recorded = record_of(context, settings).read()) {
     target.known = KnownMount::parse(*recorded);
@@ -140,6 +156,9 @@ bool FilesystemAgent::is_own(const Target& target, const std::vector<Mount>& mou
   const bool was_started = known && known->is_own;
   if (was_started && known->is(mount)) {
     return true;
+  }
+  if (mount.target == target.hidden_point) {
+    return (was_started && known->has_numbers_of(mount)) || is_named(target, mounts, mount);
   }
   if (mount.target != target.mount_point) {  // A parent directory may have been renamed.
     return was_started && known->has_numbers_of(mount) && target.on_device &&
@@ -232,10 +251,16 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
     return ActionResult::failed(mounts.error().context);
   }
   const Mount* own = find_own(target, *mounts);
+  if (own == nullptr && is_detached(target)) {
+    return ActionResult::failed(kDetached);
+  }
   if (own == nullptr) {
     remember_other(context, target, *mounts);
   } else {
     record_of(context, settings).write(KnownMount::of(*own, true).text());
+  }
+  if (own != nullptr && own->target == target.hidden_point) {
+    return half_stopped(*own);
   }
   const CloneVerdict verdict = judge_clone(context, settings);
   if (verdict.refused) {
@@ -250,7 +275,9 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
                                        settings.directory + ".");
   }
   if (const Mount* there = find_at(*mounts, own != nullptr ? own->target : target.mount_point)) {
-    return is_own(target, *mounts, *there)
+    // The same UUID or label is enough for a stop to unmount it, but it may be a snapshot.
+    const bool was_started = target.known && target.known->is_own;
+    return (was_started ? is_own(target, *mounts, *there) : is_named(target, *mounts, *there))
                ? ActionResult::ok()
                : ActionResult::failed(describe(*there) + " is already mounted at " +
                                       settings.directory + " instead of " + settings.device);
@@ -361,40 +388,105 @@ Status FilesystemAgent::release(const ActionContext& context, const Settings& se
                   : within("Couldn't unmount " + mount.target + ", giving up!", released.error());
 }
 
+/// The kernel refuses the move below a shared mount. The stop then continues at the mount point.
+void FilesystemAgent::hide(const ActionContext& context, const Target& target,
+                           const std::vector<Mount>& mounts, const Mount& own) {
+  if (&own != find_at(mounts, target.mount_point) || is_covered(own)) {
+    return;
+  }
+  std::error_code ignored;
+  fs::create_directory(target.hidden_point, ignored);
+  if (::mount(own.target.c_str(), target.hidden_point.c_str(), nullptr, MS_MOVE, nullptr) != 0) {
+    context.log(LogSeverity::warning,
+                fail_errno("cannot move the mount to " + target.hidden_point).context);
+  }
+}
+
+/// The mounts below it and the other mounts of its device go first.
+Status FilesystemAgent::release_all(const ActionContext& context, const Settings& settings,
+                                    const std::vector<Mount>& mounts, const Mount& own) {
+  std::vector<Mount> all = below(mounts, own.target);
+  if (!settings.is_bind) {
+    const auto others = elsewhere(mounts, own);
+    all.insert(all.end(), others.begin(), others.end());
+  }
+  all.push_back(own);
+  const auto latest = context.deadline() - kReserve;
+  for (const Mount& one : all) {
+    const auto until = settings.fast_stop ? std::min(latest, Clock::now() + kFastStop) : latest;
+    Status released = release(context, settings, one, until);
+    // Any mount of the device keeps another node from mounting it safely.
+    const bool has_device =
+        !settings.is_bind && is_numbered_by_device(own) && one.device == own.device;
+    if (!released && (one.id == own.id || has_device)) {
+      return released;
+    }
+  }
+  return Done{};
+}
+
+/// After `umount -l`, or in another mount namespace, a filesystem is active without a mount here.
+bool FilesystemAgent::is_detached(const Target& target) {
+  const std::optional<KnownMount>& known = target.known;
+  return known && known->is_own && !target.settings.is_bind &&
+         std::ranges::count(list_mounts().value_or({}), known->device, &Mount::device) == 0 &&
+         is_claimed(known->device);
+}
+
+Status FilesystemAgent::release_detached(const ActionContext& context, const Target& target) {
+  const Settings& settings = target.settings;
+  const auto until = context.deadline() - kReserve;
+  const auto half = Clock::now() + (until - Clock::now()) / 2;
+  while (is_detached(target)) {
+    if (Clock::now() >= until) {
+      return fail(Errc::timed_out, kDetached);
+    }
+    const std::vector<int>& signals =
+        Clock::now() < half ? settings.term_signals : settings.kill_signals;
+    const std::vector<pid_t> users = settings.force_unmount == ForceUnmount::no
+                                         ? std::vector<pid_t>()
+                                         : users_of(target.known->device);
+    for (const int signal : signals.empty() ? std::vector{0} : signals) {
+      signal_and_wait(users, signal, std::chrono::duration_cast<milliseconds>(kTry));
+    }
+  }
+  return Done{};
+}
+
 ActionResult FilesystemAgent::stop(const ActionContext& context) {
   auto prepared = prepare(context);
   if (auto* result = std::get_if<ActionResult>(&prepared)) {
     return *result;
   }
-  const auto& target = std::get<Target>(prepared);
-  const auto mounts = list_mounts();
-  if (!mounts) {
-    return ActionResult::failed(mounts.error().context);
-  }
-  const Mount* own = find_own(target, *mounts);
-  if (own == nullptr) {
-    remember_other(context, target, *mounts);
-    return ActionResult::ok();
-  }
+  auto& target = std::get<Target>(prepared);
+  auto mounts = list_mounts();
+  const Mount* own = mounts ? find_own(target, *mounts) : nullptr;
   constexpr int kWritingMonitor = 20;
-  if (context.check_level() == kWritingMonitor) {
+  if (own != nullptr && context.check_level() == kWritingMonitor) {
     std::error_code ignored;  // it may be mounted read-only
     fs::remove(target.settings.status_file, ignored);
   }
-  std::vector<Mount> all = below(*mounts, own->target);
-  if (!target.settings.is_bind) {
-    const auto others = elsewhere(*mounts, *own);
-    all.insert(all.end(), others.begin(), others.end());
+  if (own != nullptr && !target.hidden_point.empty()) {
+    hide(context, target, *mounts, *own);
+    mounts = list_mounts();
+    own = mounts ? find_own(target, *mounts) : nullptr;
   }
-  all.push_back(*own);
-  const auto latest = context.deadline() - kReserve;
-  for (const Mount& one : all) {
-    const auto until =
-        target.settings.fast_stop ? std::min(latest, Clock::now() + kFastStop) : latest;
-    const Status released = release(context, target.settings, one, until);
-    if (!released && one.id == own->id) {
+  if (!mounts) {
+    return ActionResult::failed(mounts.error().context);
+  }
+  if (own != nullptr) {
+    target.known = KnownMount::of(*own, true);
+    record_of(context, target.settings).write(target.known->text());
+    if (const Status released = release_all(context, target.settings, *mounts, *own); !released) {
       return ActionResult::failed(released.error().context);
     }
+  }
+  if (const Status released = release_detached(context, target); !released) {
+    return ActionResult::failed(released.error().context);
+  }
+  if (own == nullptr) {
+    remember_other(context, target, *mounts);
+    return ActionResult::ok();
   }
   if (target.on_device) {
     flush_buffers(is_block_device(own->source) ? own->source : target.device);
@@ -429,6 +521,11 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
     return *result;
   }
   const auto& target = std::get<Target>(prepared);
+  if (const auto& known = target.known; context.action() == "monitor" && known && known->is_own &&
+                                        known->target == target.mount_point &&
+                                        !target.settings.is_remote() && known->is_on_top()) {
+    return look_deeper(context, target);
+  }
   const auto mounts = list_mounts();
   if (!mounts) {
     return ActionResult::failed(mounts.error().context);
@@ -436,6 +533,9 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
   const Mount* own = find_own(target, *mounts);
   const Mount* top = find_at(*mounts, own != nullptr ? own->target : target.mount_point);
   if (own == nullptr) {
+    if (is_detached(target)) {
+      return ActionResult::failed(kDetached);
+    }
     remember_other(context, target, *mounts);
     return ActionResult::not_running(
         top == nullptr ? ""
@@ -444,6 +544,9 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
   }
   if (!target.known || !target.known->is_own || !target.known->is(*own)) {
     record_of(context, target.settings).write(KnownMount::of(*own, true).text());
+  }
+  if (own->target == target.hidden_point) {
+    return half_stopped(*own);
   }
   if (top != own && !is_named(target, *mounts, *top)) {
     return ActionResult::failed(describe(*top) + " is mounted on top of the resource's filesystem");

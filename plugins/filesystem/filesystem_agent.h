@@ -28,9 +28,10 @@ class FilesystemAgent final : public agent::ResourceAgent {
  private:
   struct Target {
     Settings settings;
-    std::string device;       ///< its tag resolved; the tag where there is no such device
-    bool on_device = false;   ///< a block device, whether or not it is there
-    std::string mount_point;  ///< the directory's true path; empty: not configured
+    std::string device;        ///< its tag resolved; the tag where there is no such device
+    bool on_device = false;    ///< a block device, whether or not it is there
+    std::string mount_point;   ///< the directory's true path; empty: not configured
+    std::string hidden_point;  ///< where a stop moves the mount first; empty: it does not
     std::optional<KnownMount> known;
     /// The cluster considers the resource active, so an unknown mount is more likely its own.
     bool is_expected = false;
@@ -53,6 +54,12 @@ class FilesystemAgent final : public agent::ResourceAgent {
   static const Mount* find_own(const Target& target, const std::vector<Mount>& mounts);
   static void remember_other(const agent::ActionContext& context, const Target& target,
                              const std::vector<Mount>& mounts);
+  static void hide(const agent::ActionContext& context, const Target& target,
+                   const std::vector<Mount>& mounts, const Mount& own);
+  static Status release_all(const agent::ActionContext& context, const Settings& settings,
+                            const std::vector<Mount>& mounts, const Mount& own);
+  static bool is_detached(const Target& target);
+  static Status release_detached(const agent::ActionContext& context, const Target& target);
   static Status release(const agent::ActionContext& context, const Settings& settings,
                         const Mount& mount, Clock::time_point until);
   static Status release_until(const agent::ActionContext& context, const Settings& settings,

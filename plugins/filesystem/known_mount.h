@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The mount that an earlier action found at the mount point, as text for a StartRecord. Pure.
+// The mount that an earlier action found at the mount point, as text for a StartRecord.
 #pragma once
 
 #include <optional>
@@ -23,6 +23,8 @@ struct KnownMount {
   static std::optional<KnownMount> parse(const std::string& text);
   std::string text() const;
 
+  /// Whether its path leads to it. This is much cheaper than reading the mount table.
+  bool is_on_top() const;
   /// The kernel reuses both numbers, so the mount may also be a later one.
   bool has_numbers_of(const Mount& mount) const { return mount.id == id && mount.device == device; }
   /// A block device that was mounted again at the same place is the same.

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plugins/filesystem/mounted_device.h"
 
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
+#include <algorithm>
 #include <array>
+#include <cerrno>
 #include <filesystem>
 #include <fstream>
 #include <string_view>
 #include <utility>
+
+#include "core/base/unique_fd.h"
 
 namespace mainstay::filesystem {
 namespace {
@@ -40,6 +45,20 @@ std::string_view family_of(std::string_view fstype) {
 /// btrfs.
 bool is_numbered_by_device(const Mount& mount) {
   return major(mount.device) != 0;
+}
+
+bool is_claimed(dev_t device) {
+  const std::filesystem::path directory =
+      "/sys/dev/block/" + std::to_string(major(device)) + ":" + std::to_string(minor(device));
+  std::error_code error;
+  std::string name = std::filesystem::read_symlink(directory, error).filename();
+  // A device that is part of another one, such as a multipath map, cannot be mounted.
+  if (error || !std::filesystem::is_empty(directory / "holders", error)) {
+    return false;
+  }
+  std::ranges::replace(name, '!', '/');
+  const UniqueFd file(::open(("/dev/" + name).c_str(), O_RDONLY | O_EXCL | O_NONBLOCK | O_CLOEXEC));
+  return !file && errno == EBUSY;
 }
 
 bool may_be_on_device(const Mount& mount, const std::string& device) {

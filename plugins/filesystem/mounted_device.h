@@ -19,4 +19,7 @@ bool may_be_on_file(const Mount& mount, const std::string& file);
 /// client wrote them, so only the type counts.
 bool may_be_of_type(const Mount& mount, const std::string& fstype);
 
+/// Whether a filesystem, in any mount namespace, holds the block device. False if that is unknown.
+bool is_claimed(dev_t device);
+
 }  // namespace mainstay::filesystem

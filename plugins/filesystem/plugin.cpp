@@ -60,7 +60,8 @@ constexpr auto kParameters = std::to_array<Parameter>({
      .longdesc = "Selects the processes that the stop action terminates if the filesystem is busy. "
                  "\"true\": all processes that use the filesystem. \"safe\": processes with open "
                  "files below the mount point, which the agent finds without accessing the "
-                 "filesystem. \"false\": none.",
+                 "filesystem. \"false\": none. With \"move\" after a comma, the stop first moves "
+                 "the mount to a hidden directory, so that no new process finds it.",
      .default_value = "true"},
     {.name = "term_signals",
      .shortdesc = "Signals for the first half of the stop timeout",
@@ -107,6 +108,8 @@ constexpr Description kDescription{
         "CAP_MKNOD CAP_NET_BIND_SERVICE CAP_SETGID CAP_SETPCAP CAP_SETUID CAP_SYS_ADMIN "
         "CAP_SYS_MODULE CAP_SYS_PTRACE CAP_SYS_RESOURCE",
     .leaves_processes = true,
+    .tested_scripts = "4.12=1a96ff7e5a81 4.16=c7b3d3a50e15 4.18=b0b74377076e",
+    .script_defaults = "",
 };
 
 }  // namespace

@@ -9,6 +9,9 @@
 #include <sstream>
 #include <utility>
 
+#include "core/base/format.h"
+#include "core/base/words.h"
+
 namespace mainstay::filesystem {
 namespace {
 
@@ -64,11 +67,61 @@ bool wants_fsck(std::string_view run_fsck, std::string_view fstype) {
   return run_fsck != "no" && !is_never_checked(fstype);
 }
 
-ForceUnmount force_of(std::string_view text) {
-  if (text == "safe") {
+std::optional<ForceUnmount> force_of(std::string_view word) {
+  if (word == "safe") {
     return ForceUnmount::safe;
   }
-  return text.empty() || agent::is_true(text) ? ForceUnmount::all : ForceUnmount::no;
+  if (is_one_of(word, {"false", "no"})) {
+    return ForceUnmount::no;
+  }
+  return agent::is_true(word) ? std::optional(ForceUnmount::all) : std::nullopt;
+}
+
+/// "safe,move": the last of two contradicting words counts. False if a word is unknown.
+bool read_modifiers(std::string_view list, Settings& settings) {
+  bool is_known = true;
+  while (!list.empty()) {
+    const std::string_view word = take_until(list, ',');
+    if (const auto force = force_of(word)) {
+      settings.force_unmount = *force;
+    } else if (word == "move" || word == "nomove") {
+      settings.moves_before_unmount = word == "move";
+    } else {  // These only change how the script sends and logs its signals.
+      is_known = is_known && is_one_of(word, {"ps", "nops", "xargs", "noxargs"});
+    }
+  }
+  return is_known;
+}
+
+std::optional<ActionResult> read_force_unmount(const ActionContext& context, Settings& settings) {
+  const std::string_view text = context.parameter("force_unmount");
+  if (const auto force = force_of(text)) {
+    settings.force_unmount = *force;
+    return std::nullopt;
+  }
+  if (is_one_of(lower_case(text), {"false", "no", "off", "0"})) {
+    settings.force_unmount = ForceUnmount::no;
+    return std::nullopt;
+  }
+  const bool has_modifiers = context.script_contains("parse_force_unmount_modifiers");
+  if (text.empty()) {
+    settings.force_unmount = has_modifiers ? ForceUnmount::no : ForceUnmount::all;
+    return std::nullopt;
+  }
+  const bool is_known = read_modifiers(text, settings);
+  const std::string setting = "force_unmount=" + std::string(text);
+  if (context.has_script() && !(is_known && has_modifiers)) {
+    return ActionResult::decline(setting + " requires the OCF script");
+  }
+  return is_known || !context.judges_parameters()
+             ? std::nullopt
+             : std::optional(ActionResult::misconfigured(setting + " is not valid"));
+}
+
+bool has_outer_space(std::string_view text) {
+  constexpr std::string_view kSpaces = " \t\n";
+  return !text.empty() && (kSpaces.find(text.front()) != std::string_view::npos ||
+                           kSpaces.find(text.back()) != std::string_view::npos);
 }
 
 std::optional<int> signal_number(std::string word) {
@@ -185,9 +238,16 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context,
       (context.action() == "start" || !settings.may_be_block_device)) {
     return context.refuse("parameter directory is required");
   }
+  if ((has_outer_space(context.parameter("device")) || has_outer_space(settings.directory)) &&
+      (context.action() == "start" || context.action() == "validate-all") &&
+      context.script_contains("does not accept leading or trailing whitespace")) {
+    return ActionResult::misconfigured("device and directory must not begin or end with a space");
+  }
   settings.needs_fsck = wants_fsck(context.parameter("run_fsck"), settings.fstype);
   settings.fast_stop = context.is_true("fast_stop");
-  settings.force_unmount = force_of(context.parameter("force_unmount"));
+  if (auto complaint = read_force_unmount(context, settings)) {
+    return *complaint;
+  }
   settings.status_file = status_file_of(context, settings, node);
   if (auto complaint = read_signalling(context, settings)) {
     return *complaint;

@@ -31,6 +31,7 @@ struct Settings {
   bool needs_fsck = false;
   bool fast_stop = false;
   ForceUnmount force_unmount = ForceUnmount::all;
+  bool moves_before_unmount = false;  ///< so that no new user finds the filesystem
   std::vector<int> term_signals{SIGTERM};
   std::vector<int> kill_signals{SIGKILL};
   std::chrono::seconds signal_delay{1};

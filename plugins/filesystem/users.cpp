@@ -81,12 +81,18 @@ class Search {
     // By the path of a covered mount everybody on the covering filesystem would be found.
     const bool all_count = reach == Reach::filesystem && !is_covered(mount);
     if (const auto known = all_count ? glance_at(mount.target) : std::nullopt) {
-      device_ = device_of(*known);
-      std::array<char, 32> number{};
-      std::snprintf(number.data(), number.size(), "%02x:%02x", major(mount.device),
-                    minor(mount.device));
-      device_in_maps_ = number.data();
+      set_device(device_of(*known));
     }
+  }
+  /// No path contains a NUL, so only the device matches.
+  explicit Search(dev_t device)
+      : mount_{.source = {},
+               .root = {},
+               .target = std::string(1, '\0'),
+               .fstype = {},
+               .device = device},
+        inside_(mount_.target) {
+    set_device(device);
   }
 
   /// Of a folder in /proc.
@@ -114,6 +120,14 @@ class Search {
   }
 
  private:
+  void set_device(dev_t of_files) {
+    device_ = of_files;
+    std::array<char, 32> number{};
+    std::snprintf(number.data(), number.size(), "%02x:%02x", major(mount_.device),
+                  minor(mount_.device));
+    device_in_maps_ = number.data();
+  }
+
   /// What a link in /proc leads to. Its text is the name that the file has for the process.
   bool is_there(const fs::path& process, const fs::path& link) const {
     if (device_) {
@@ -135,16 +149,13 @@ class Search {
                    : !copies.empty();
   }
 
-  const Mount& mount_;
+  Mount mount_;
   std::string inside_;
   std::optional<dev_t> device_;  ///< as its files have it, if all of the filesystem counts
   std::string device_in_maps_;
 };
 
-}  // namespace
-
-std::vector<pid_t> users_of(const Mount& mount, Reach reach) {
-  const Search search(mount, reach);
+std::vector<pid_t> found_by(const Search& search) {
   std::vector<pid_t> found;
   std::error_code none;
   for (fs::directory_iterator one("/proc", none), last; !none && one != last; one.increment(none)) {
@@ -155,6 +166,16 @@ std::vector<pid_t> users_of(const Mount& mount, Reach reach) {
     }
   }
   return found;
+}
+
+}  // namespace
+
+std::vector<pid_t> users_of(const Mount& mount, Reach reach) {
+  return found_by(Search(mount, reach));
+}
+
+std::vector<pid_t> users_of(dev_t device) {
+  return found_by(Search(device));
 }
 
 std::string describe_process(pid_t process) {

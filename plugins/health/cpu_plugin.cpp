@@ -57,6 +57,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
+    .tested_scripts = "2.1.5=f4b901c0e3b1 3.0.0=78b02f007882 3.0.3=22667bc8f499",
+    .script_defaults = "state dampening=30s",
 };
 
 struct CpuAgent final : HealthAgent {

@@ -27,6 +27,16 @@ std::optional<long> limit(const ActionContext& context, const char* name, const 
   return pseudo::read_number(pseudo::parameter_or(context, name, fallback));
 }
 
+ActionResult check_limits(const ActionContext& context) {
+  for (const char* name : {"yellow_limit", "red_limit"}) {
+    const auto percent = limit(context, name, "0");
+    if (!percent || *percent < 0 || *percent > 100) {
+      return ActionResult::misconfigured(std::string(name) + " must be an integer from 0 to 100");
+    }
+  }
+  return ActionResult::ok();
+}
+
 }  // namespace
 
 ActionResult HealthAgent::start(const ActionContext& context) {
@@ -38,7 +48,12 @@ ActionResult HealthAgent::stop(const ActionContext& context) {
 }
 
 ActionResult HealthAgent::monitor(const ActionContext& context) {
-  if (!pseudo::state_file_of(context, metric_.state_prefix).exists()) {
+  const bool is_started = pseudo::state_file_of(context, metric_.state_prefix).exists();
+  if (ActionResult checked = check_limits(context);
+      checked.code != agent::OcfExitCode::success && context.script_contains("_validate && ")) {
+    return is_started ? checked : context.refuse(checked);
+  }
+  if (!is_started) {
     return ActionResult::not_running();
   }
   const auto percent = measure();
@@ -49,11 +64,8 @@ ActionResult HealthAgent::monitor(const ActionContext& context) {
 }
 
 ActionResult HealthAgent::validate_all(const ActionContext& context) {
-  for (const char* name : {"yellow_limit", "red_limit"}) {
-    const auto percent = limit(context, name, "0");
-    if (!percent || *percent < 0 || *percent > 100) {
-      return ActionResult::misconfigured(std::string(name) + " must be an integer from 0 to 100");
-    }
+  if (ActionResult checked = check_limits(context); checked.code != agent::OcfExitCode::success) {
+    return checked;
   }
   return pseudo::check_directory(context, pseudo::state_file_of(context, metric_.state_prefix),
                                  agent::OcfExitCode::err_args);

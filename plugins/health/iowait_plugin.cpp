@@ -54,6 +54,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
+    .tested_scripts = "2.1.5=8aa6474eec01 3.0.0=174c814f868d 3.0.3=53f1d9fb3732",
+    .script_defaults = "state dampening=5s",
 };
 
 struct IoWaitAgent final : HealthAgent {

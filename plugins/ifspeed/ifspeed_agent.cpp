@@ -79,6 +79,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
+    .tested_scripts = "2.1.5=b592d7717717 3.0.0/3.0.3=b4c82be7c31a",
+    .script_defaults = "",
 };
 
 pseudo::StateFile state_file(const ActionContext& context) {

@@ -13,11 +13,11 @@
 #include <sstream>
 #include <utility>
 
+#include "core/agent/mainstay_agent_start_record.h"
 #include "netlink/announce.h"
 #include "netlink/holder_query.h"
 #include "netlink/kernel_netlink.h"
 #include "plugins/shared/network/outage.h"
-#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::ipaddr2 {
 namespace {
@@ -60,6 +60,22 @@ ActionResult no_interface(const ActionContext& context, OcfExitCode code, const 
   return {code, why};
 }
 
+/// No stop follows a probe that reports "not running" or "not installed", so the address would
+/// stay.
+OcfExitCode code_of_link_down(const ActionContext& context) {
+  if (context.is_probe()) {
+    return OcfExitCode::err_generic;
+  }
+  return context.action() == "monitor" && context.script_contains("check_link_status")
+             ? OcfExitCode::err_installed
+             : OcfExitCode::not_running;
+}
+
+/// These two codes of prepare() mean that the route or the interface is missing.
+bool lacks_interface(const ActionResult& result) {
+  return result.code == OcfExitCode::err_generic || result.code == OcfExitCode::err_args;
+}
+
 bool judges_configuration(const ActionContext& context) {
   return context.action() == "start" || context.action() == "validate-all";
 }
@@ -93,11 +109,35 @@ Result<HolderAnswer> ask_holder(netlink::ArpSocket& arp, const netlink::Link& li
                           auto until) { return shared->answer(until); });
 }
 
-state::StartRecord record_of(const ActionContext& context) {
+agent::StartRecord record_of(const ActionContext& context) {
   return {context,
           {"IPaddr2", context.parameter("ip"), context.parameter("nic"),
            context.parameter("cidr_netmask"),
            context.is_true("unique_clone_address") ? context.meta("clone").value_or("") : ""}};
+}
+
+/// An address that was added before an upgrade of the script or of mainstay stays where it is.
+std::variant<network::Choice, std::string> choose_by_script(const ActionContext& context,
+                                                            netlink::Netlink& netlink,
+                                                            network::WantedAddress wanted,
+                                                            const network::Surroundings& around) {
+  wanted.route_rule = network::route_rule_of(context);
+  auto current = network::choose_interface(wanted, around);
+  const auto has_address = [&](const auto& choice) {
+    const auto* place = std::get_if<network::Choice>(&choice);
+    return place != nullptr && place->link && wanted.ip &&
+           std::ranges::count(netlink.addresses_of(*wanted.ip, *place->link).value_or({}),
+                              place->prefix, &netlink::Address::prefix) > 0;
+  };
+  using enum network::RouteRule;
+  for (const network::RouteRule rule : {as_kernel, longest_prefix, lowest_metric}) {
+    wanted.route_rule = rule;
+    if (auto other = network::choose_interface(wanted, around);
+        other != current && !has_address(current) && has_address(other)) {
+      return other;
+    }
+  }
+  return current;
 }
 
 /// What to do about it depends on whose machine that is.
@@ -218,7 +258,9 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
       return failed("cannot select a network interface", found.error());
     }
   }
-  auto choice = network::choose_interface(settings, *around);
+  auto choice = network::depends_on_rule(settings, *around)
+                    ? choose_by_script(context, *target.netlink, settings, *around)
+                    : network::choose_interface(settings, *around);
   if (const auto* why = std::get_if<std::string>(&choice)) {
     return no_interface(context, OcfExitCode::err_generic, *why);
   }
@@ -362,6 +404,11 @@ ActionResult Ipaddr2Agent::add(const ActionContext& context, Target& target) {
   }
   context.log(LogSeverity::info, "Adding address " + address.ip.text() + "/" +
                                      std::to_string(address.prefix) + " to " + target.link->name);
+  if (const auto label = target.settings.selection_label) {
+    if (const Status set = target.netlink->set_selection_label(address.ip, *label, true); !set) {
+      context.log(LogSeverity::warning, set.error().context);
+    }
+  }
   if (auto added = target.netlink->add_address(address);
       !added && added.error().code != std::errc::file_exists) {
     return failed(what, added.error());
@@ -401,12 +448,12 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
   network::await_network(context, [&] {
     prepared = prepare(context);
     const auto* const result = std::get_if<ActionResult>(&prepared);
-    // These two codes mean that the route or the interface is missing.
-    return result == nullptr ||
-           (result->code != OcfExitCode::err_generic && result->code != OcfExitCode::err_args);
+    return result == nullptr || !lacks_interface(*result);
   });
   if (auto* result = std::get_if<ActionResult>(&prepared)) {
-    return *result;
+    const bool bans_node = lacks_interface(*result) &&
+                           context.script_contains("[$FINDIF] failed\"\nexit $OCF_ERR_INSTALLED");
+    return bans_node ? ActionResult::not_installed(result->reason) : *result;
   }
   auto& target = std::get<Target>(prepared);
   if (!target.link) {
@@ -415,6 +462,10 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
   const auto before = served(target);
   if (!before) {
     return failed("cannot look up the IP address", before.error());
+  }
+  // The record has only one place, so the address of an earlier start must not stay at another.
+  if (const Status removed = remove_displaced(context, &target); !removed) {
+    return failed("cannot remove " + target.settings.ip->text(), removed.error());
   }
   record_place(context, target);
   switch (*before) {
@@ -468,22 +519,43 @@ Result<std::optional<netlink::Address>> Ipaddr2Agent::find_displaced(
   return std::optional<netlink::Address>();
 }
 
+Status Ipaddr2Agent::remove_displaced(const ActionContext& context, const Target* kept) const {
+  const auto displaced = find_displaced(context);
+  if (!displaced || !*displaced) {
+    return displaced ? Status(Done{}) : displaced.error();
+  }
+  const netlink::Address& address = **displaced;
+  if (kept != nullptr && address.link == kept->link->index &&
+      address.prefix == kept->choice.prefix) {
+    return Done{};
+  }
+  const auto opened = kernel_.open();
+  return opened ? (*opened)->remove_address(address) : opened.error();
+}
+
+/// As for the script, a label that is missing is no error.
+void Ipaddr2Agent::remove_selection_label(const ActionContext& context) const {
+  const auto read = read_settings(context);
+  const auto* settings = std::get_if<Settings>(&read);
+  if (settings == nullptr || !settings->ip || !settings->selection_label) {
+    return;
+  }
+  if (const auto opened = kernel_.open()) {
+    (void)(*opened)->set_selection_label(*settings->ip, *settings->selection_label, false);
+  }
+}
+
 ActionResult Ipaddr2Agent::stop(const ActionContext& context) {
   announcer_.cancel();
   context.delete_notice();
   if (ActionResult removed = remove(context); removed.code != OcfExitCode::success) {
     return removed;
   }
-  const auto displaced = find_displaced(context);
-  if (!displaced) {
-    return failed("cannot look up the IP address", displaced.error());
+  if (record_of(context).read()) {
+    remove_selection_label(context);
   }
-  if (*displaced) {
-    const auto opened = kernel_.open();
-    if (const Status removed = opened ? (*opened)->remove_address(**displaced) : opened.error();
-        !removed) {
-      return failed("cannot remove " + (*displaced)->ip.text(), removed.error());
-    }
+  if (const Status removed = remove_displaced(context, nullptr); !removed) {
+    return failed("cannot remove " + std::string(context.parameter("ip")), removed.error());
   }
   record_of(context).remove();
   recorded_place_.clear();
@@ -509,6 +581,7 @@ ActionResult Ipaddr2Agent::remove(const ActionContext& context) {
                       target.link->name + "]",
                   removed.error());
   }
+  remove_selection_label(context);
   if (target.settings.flush_routes) {
     if (auto flushed = target.netlink->flush_route_cache(); !flushed) {
       context.log(LogSeverity::warning, flushed.error().context);
@@ -552,7 +625,7 @@ ActionResult Ipaddr2Agent::check(const ActionContext& context) {
     case Served::label_missing:
       return ActionResult::failed("the IP address does not have the label " + target.label);
     case Served::down:
-      return ActionResult::not_running("interface " + target.link->name + " is down");
+      return {code_of_link_down(context), "interface " + target.link->name + " is down"};
     case Served::no:
       break;
   }

@@ -66,8 +66,11 @@ class Ipaddr2Agent : public agent::ResourceAgent {
   /// The address at the place of its start, if the routes or the interface's name lead elsewhere
   /// now.
   Result<std::optional<netlink::Address>> find_displaced(const agent::ActionContext& context) const;
+  /// Unless it is where `kept` wants it.
+  Status remove_displaced(const agent::ActionContext& context, const Target* kept) const;
   void record_place(const agent::ActionContext& context, const Target& target);
   agent::ActionResult remove(const agent::ActionContext& context);
+  void remove_selection_label(const agent::ActionContext& context) const;
   agent::ActionResult check(const agent::ActionContext& context);
   static netlink::Address wanted_address(const Target& target);
   /// The hardware address of another machine that has the address; none, too, if nobody can be

@@ -96,10 +96,20 @@ constexpr Parameter kParameters[] = {
      .default_value = "forever"},
     {.name = "check_link_status",
      .shortdesc = "Check the link status",
-     .longdesc =
-         "If true, the resource is reported as not running when the link of its interface is down.",
+     .longdesc = "If true, the resource fails when the link of its interface is down.",
      .default_value = "true",
      .type = ParameterType::boolean},
+    {.name = "lvs_ipv6_addrlabel",
+     .shortdesc = "Keep an IPv6 address from being a source address",
+     .longdesc = "If true, an IPv6 address gets its own address label, so that the kernel does not "
+                 "select it as the source of new connections.",
+     .default_value = "false",
+     .type = ParameterType::boolean},
+    {.name = "lvs_ipv6_addrlabel_value",
+     .shortdesc = "Address label",
+     .longdesc = "The label for lvs_ipv6_addrlabel.",
+     .default_value = "99",
+     .type = ParameterType::integer},
     {.name = "unique_clone_address",
      .shortdesc = "Use a unique address for each clone instance",
      .longdesc = "If true, the clone instance number is added to the address. Requires the meta "
@@ -127,6 +137,8 @@ constexpr Description kDescription{
     .actions = kActions,
     // network_namespace enters another namespace: CAP_SYS_ADMIN.
     .capabilities = "CAP_NET_ADMIN CAP_NET_RAW CAP_SYS_ADMIN",
+    .tested_scripts = "4.12=67f2084ed6d6 4.16=27fac795271b 4.18=41cc4322f020",
+    .script_defaults = "clusterip_hash",
 };
 
 }  // namespace

@@ -71,6 +71,7 @@ netlink::Address Ipaddr2Agent::wanted_address(const Target& target) {
       address.flags |= IFA_F_NODAD;
     }
     address.preferred_lft = target.settings.preferred_lft;
+    address.metric = target.settings.inherits_metric ? target.choice.metric : 0;
   } else {
     address.label = target.label;
   }

@@ -83,6 +83,26 @@ void read_interface(const agent::ActionContext& context, Settings& settings) {
   }
 }
 
+std::optional<Complaint> read_selection_label(const agent::ActionContext& context,
+                                              Settings& settings) {
+  if (!agent::is_true(context.configured("lvs_ipv6_addrlabel").value_or(""))) {
+    return std::nullopt;
+  }
+  const std::string value(context.parameter("lvs_ipv6_addrlabel_value"));
+  if (settings.is_ipv4()) {
+    constexpr const char* kRefusal = "IPv4 does not support lvs_ipv6_addrlabel";
+    return context.judges_parameters() && context.script_contains(kRefusal)
+               ? std::optional(ActionResult::misconfigured(kRefusal))
+               : std::nullopt;
+  }
+  // ip(8) would read a leading zero as octal.
+  settings.selection_label = read_decimal(value);
+  if (!settings.selection_label || value != std::to_string(*settings.selection_label)) {
+    return ActionResult::decline("lvs_ipv6_addrlabel_value=" + value + " requires the OCF script");
+  }
+  return std::nullopt;
+}
+
 /// What only the script can do.
 std::optional<Complaint> beyond_us(const agent::ActionContext& context) {
   const auto clones = read_decimal(meta(context, "clone-max", "clone_max")).value_or(1);
@@ -131,6 +151,11 @@ std::variant<Settings, Complaint> read_settings(const agent::ActionContext& cont
   read_interface(context, settings);
   read_netmask(settings);
   read_broadcast(settings);
+  if (auto complaint = read_selection_label(context, settings)) {
+    return *complaint;
+  }
+  settings.inherits_metric = context.action() == "start" && !settings.is_ipv4() &&
+                             context.script_contains("metric $metric");
   settings.noprefixroute = context.is_true("noprefixroute");
   settings.nodad = context.is_true("nodad");
   settings.looks_for_others = settings.is_ipv4() && context.is_true("run_arping");

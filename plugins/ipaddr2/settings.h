@@ -16,6 +16,8 @@ namespace mainstay::ipaddr2 {
 struct Settings : network::WantedAddress {
   std::string iflabel;  ///< the part behind the colon
   std::uint32_t preferred_lft = netlink::kForever;
+  std::optional<std::uint32_t> selection_label;  ///< keeps an IPv6 address from being a source
+  bool inherits_metric = false;                  ///< from the route that selects the interface
   bool noprefixroute = false;
   bool nodad = false;
   bool looks_for_others = false;  ///< asks by ARP, before the address is added, who has it

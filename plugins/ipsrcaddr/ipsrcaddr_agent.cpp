@@ -77,6 +77,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_NET_ADMIN",
+    .tested_scripts = "4.12=82fd566c43c3 4.16=56bd0fc35bad 4.18=d64d0b5dfff4",
+    .script_defaults = "",
 };
 
 /// What the route says of the source.
@@ -93,6 +95,20 @@ struct Target {
 
 ActionResult failed(const Error& error) {
   return ActionResult::failed(error.context);
+}
+
+ActionResult result_of(const Status& status) {
+  return status ? ActionResult::ok() : failed(status.error());
+}
+
+/// NetworkManager would reset a route of the protocol kernel or static.
+std::uint8_t protocol_of_start(const ActionContext& context, const Target& target) {
+  if (target.settings.protocol || !target.network) {
+    return target.settings.protocol.value_or(RTPROT_BOOT);
+  }
+  const std::uint8_t found = target.network->protocol;
+  const bool is_managed = found == RTPROT_KERNEL || found == RTPROT_STATIC;
+  return is_managed && context.script_contains("proto keepalived") ? RTPROT_KEEPALIVED : found;
 }
 
 class IpsrcaddrAgent final : public agent::ResourceAgent {
@@ -113,9 +129,15 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     if (source_of(target) == Source::ours) {
       return ActionResult::ok();
     }
-    return prefer(
-        target, target.settings.address,
-        target.settings.protocol.value_or(target.network ? target.network->protocol : RTPROT_BOOT));
+    const std::uint8_t protocol = protocol_of_start(context, target);
+    const Status preferred = prefer(target, target.settings.address, protocol);
+    if (!preferred || !target.settings.is_default) {
+      return result_of(preferred);
+    }
+    const bool marks_route =
+        context.script_contains("dev $INTERFACE $PROTO src $1 ||") && protocol != RTPROT_BOOT;
+    return result_of(target.netlink->set_source(*target.subject, target.settings.address,
+                                                marks_route ? protocol : target.subject->protocol));
   }
 
   ActionResult stop(const ActionContext& context) override {
@@ -128,12 +150,12 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     if (auto complaint = find_subject(context, target)) {
       return *complaint;
     }
-    switch (source_of(target)) {
-      case Source::none:
-      case Source::another:
-        return ActionResult::ok();
-      case Source::ours:
-        break;
+    // Somebody may have replaced the default route, but not the route of the network.
+    const bool has_subject = source_of(target) == Source::ours;
+    const bool has_network = target.settings.is_default && target.network &&
+                             target.network->source == target.settings.address;
+    if (!has_subject && !has_network) {
+      return ActionResult::ok();
     }
     const auto primary = primary_address(target);
     if (!primary) {
@@ -143,7 +165,14 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       return ActionResult::failed(
           "cannot restore the source address: the interface has no primary address");
     }
-    return prefer(target, **primary, RTPROT_KERNEL);
+    const Status restored = prefer(target, **primary, RTPROT_KERNEL);
+    if (!restored || !target.settings.is_default || !has_subject) {
+      return result_of(restored);
+    }
+    return result_of(
+        context.script_contains("dev $INTERFACE proto static")
+            ? target.netlink->set_source(*target.subject, std::nullopt, RTPROT_STATIC)
+            : target.netlink->set_source(*target.subject, **primary, target.subject->protocol));
   }
 
   ActionResult monitor(const ActionContext& context) override {
@@ -273,8 +302,10 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       const bool connected = route.link == target.link && route.scope == RT_SCOPE_LINK &&
                              (!settings.protocol || route.protocol == *settings.protocol);
       if (connected && netlink::share_prefix(route.destination, settings.address, route.prefix)) {
-        target.network = route;
-        break;
+        // As in the script, the last route that has a protocol or a metric supplies it.
+        Route& network = target.network ? *target.network : target.network.emplace(route);
+        network.protocol = route.protocol != RTPROT_BOOT ? route.protocol : network.protocol;
+        network.metric = route.metric != 0 ? route.metric : network.metric;
       }
     }
     return std::nullopt;
@@ -336,11 +367,11 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     return primary;
   }
 
-  /// First the network's own route (or that to the destination), then the default route.
-  static ActionResult prefer(const Target& target, const IpAddress& source, std::uint8_t protocol) {
+  /// Changes the network's own route, or that to the destination.
+  static Status prefer(const Target& target, const IpAddress& source, std::uint8_t protocol) {
     const Settings& settings = target.settings;
     if (settings.is_default && !target.network) {
-      return ActionResult::failed("no directly connected network contains " + source.text());
+      return fail(Errc::not_found, "no directly connected network contains " + source.text());
     }
     Route network;
     network.destination = settings.is_default ? target.network->destination : settings.destination;
@@ -354,15 +385,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     network.source = source;
     network.metric = settings.metric.value_or(
         target.network && settings.table == RT_TABLE_MAIN ? target.network->metric : 0);
-    if (auto replaced = target.netlink->replace_route(network); !replaced) {
-      return failed(replaced.error());
-    }
-    if (settings.is_default) {
-      if (auto changed = target.netlink->set_source(*target.subject, source); !changed) {
-        return failed(changed.error());
-      }
-    }
-    return ActionResult::ok();
+    return target.netlink->replace_route(network);
   }
 };
 

@@ -72,6 +72,7 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   settings.address = *IpAddress::parse(context.parameter("ipaddress"));
   settings.search.ip_text = settings.address.text();
   settings.search.ip = settings.address;
+  settings.search.route_rule = network::route_rule_of(context);
   read_netmask(context, settings.search);
   const std::string_view destination = context.parameter("destination");
   settings.is_default = destination == kDefault;

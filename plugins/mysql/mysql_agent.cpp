@@ -13,8 +13,12 @@ namespace {
 
 using agent::ActionContext;
 
-/// At other levels, the script does not connect to a server that is not promotable.
+/// Whether the script queries the table and checks a replica. Newer scripts do so in every monitor
+/// of a promotable clone, and otherwise only at level 10.
 bool tests_table(const ActionContext& context) {
+  if (context.script_contains("if ocf_is_ms; then\nOCF_CHECK_LEVEL=10")) {
+    return partial::is_promotable(context) || context.check_level() == 10;
+  }
   return context.check_level() > 0 && !context.parameter("test_table").empty();
 }
 
@@ -111,7 +115,11 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "evict_outdated_slaves"},
 });
 
-constexpr agent::Description kDescription{.type = "mysql", .parameters = kParameters};
+constexpr agent::Description kDescription{
+    .type = "mysql",
+    .parameters = kParameters,
+    .tested_scripts = "4.12=eb5101ee1c07 4.16=493814741586 4.18=859279064176",
+};
 
 }  // namespace
 }  // namespace mainstay::mysql

@@ -182,7 +182,11 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "check_wal_receiver"},
 });
 
-constexpr agent::Description kDescription{.type = "pgsql", .parameters = kParameters};
+constexpr agent::Description kDescription{
+    .type = "pgsql",
+    .parameters = kParameters,
+    .tested_scripts = "4.12=e3dfb3c84f85 4.16=c789b5b13b12 4.18=40a2845fc49b",
+};
 
 }  // namespace
 }  // namespace mainstay::pgsql

@@ -104,6 +104,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_NET_RAW",
+    .tested_scripts = "2.1.5=8b21e0dca129 3.0.0/3.0.3=32202f49ea16",
+    .script_defaults = "pidfile timeout=2",
 };
 
 /// For the answer to arrive before the host is killed.

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // ocf:heartbeat:portblock: drops the packets of a port while its service starts or stops.
-#include <algorithm>
 #include <array>
-#include <stdexcept>
+#include <optional>
 #include <string>
-#include <vector>
 
 #include "core/agent/mainstay_agent.h"
-#include "core/agent/mainstay_agent_program.h"
 #include "core/agent/mainstay_agent_values.h"
-#include "plugins/portblock/rules.h"
-#include "plugins/shared/pseudo/steps.h"
+#include "plugins/portblock/firewall.h"
+#include "plugins/portblock/started_mark.h"
 
 namespace mainstay::portblock {
 namespace {
@@ -39,6 +36,11 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
      .shortdesc = "in, out or both",
      .longdesc = "The packets to drop: in, out or both.",
      .default_value = "in"},
+    {.name = "firewall",
+     .shortdesc = "auto, nft or iptables",
+     .longdesc = "The program that manages the rules. With auto, it is the one that the installed "
+                 "script uses.",
+     .default_value = "auto"},
     {.name = "reset_local_on_unblock_stop",
      .shortdesc = "Reset connections at a stop",
      .longdesc = "Resets the server's TCP connections when an unblock resource stops. The value "
@@ -60,79 +62,71 @@ constexpr agent::Description kDescription{
     .type = "portblock",
     .shortdesc = "Temporary firewall rule for ports",
     .longdesc =
-        "Blocks or unblocks TCP or UDP ports with iptables. Clients of a blocked port retry "
+        "Blocks or unblocks TCP or UDP ports with iptables or nftables. Clients of a blocked port "
+        "retry "
         "instead of being refused while its service moves.",
     .parameters = kParameters,
     .actions = kActions,
     // iptables-legacy uses a raw socket and runs modprobe.
     .capabilities = "CAP_NET_ADMIN CAP_NET_RAW CAP_SYS_MODULE",
+    .tested_scripts = "4.12=a66a6980656b 4.16=a5ae9aad4067 4.18=4e9fa8f0416f",
+    .script_defaults = "method=drop status_check=pseudo",
 };
 
-/// The rules of one resource in the firewall.
-class Firewall {
+bool blocks(const ActionContext& context) {
+  return context.parameter("action") == "block";
+}
+
+/// The tool that the installed script uses for the other resource of the pair. Nothing if the
+/// native agent does not know the parameter's value.
+std::optional<Tool> tool_of(const ActionContext& context, const Traffic& traffic) {
+  const std::string_view wanted = context.parameter("firewall");
+  if (context.has_script() && !context.script_contains("detect_firewall_tool")) {
+    return wanted == "auto" || wanted == "iptables" ? std::optional(Tool::iptables) : std::nullopt;
+  }
+  if (wanted == "auto") {
+    const bool has_choice = context.has_script() || !Firewall::is_installed(Tool::iptables);
+    return has_choice && Firewall::is_installed(Tool::nft) && is_supported(traffic, Tool::nft)
+               ? Tool::nft
+               : Tool::iptables;
+  }
+  return wanted == "nft"        ? std::optional(Tool::nft)
+         : wanted == "iptables" ? std::optional(Tool::iptables)
+                                : std::nullopt;
+}
+
+/// The ports of one resource, in the firewall of this node.
+class Ports {
  public:
-  Firewall(const ActionContext& context, std::vector<Rule> rules)
-      : context_(context), rules_(std::move(rules)) {}
-
-  bool is_installed() const {
-    return agent::run_program({"iptables", "--version"}, agent::time_left(context_)).result.code !=
-           OcfExitCode::err_installed;
-  }
-
-  bool is_blocked() const {
-    return std::ranges::all_of(rules_, [this](const Rule& rule) { return has(rule); });
-  }
-
-  ActionResult block() const {
-    for (const Rule& rule : rules_) {
-      if (auto inserted = has(rule) ? ActionResult::ok() : iptables("-I", rule).result;
-          inserted.code != OcfExitCode::success) {
-        return inserted;
-      }
+  Ports(const ActionContext& context, Tool tool, const Traffic& traffic)
+      : firewall_(context, tool, traffic), mark_(context, traffic, tool, blocks(context)) {
+    // The tool changes if nftables or a newer script is installed while the ports are blocked.
+    if (const Tool other = tool == Tool::nft ? Tool::iptables : Tool::nft;
+        Firewall::is_installed(other) && is_supported(traffic, other)) {
+      other_.emplace(context, other, traffic);
     }
-    return ActionResult::ok();
   }
 
-  /// Removes every copy of a rule. With iptables 1.8.9, each run of the script adds one.
-  ActionResult unblock() const {
-    for (const Rule& rule : rules_) {
-      while (has(rule)) {
-        // Another resource with the same rule may have removed it in the meantime.
-        if (const auto removed = iptables("-D", rule); !removed && has(rule)) {
-          return removed.result;
-        }
-      }
+  const Firewall& firewall() const { return firewall_; }
+  const StartedMark& mark() const { return mark_; }
+
+  ActionResult set_blocked(bool is_blocked) const {
+    if (is_blocked) {
+      return firewall_.block();
     }
-    return ActionResult::ok();
+    const ActionResult unblocked = firewall_.unblock();
+    return other_ && unblocked.code == OcfExitCode::success ? other_->unblock() : unblocked;
   }
 
  private:
-  agent::ProgramResult iptables(const char* operation, const Rule& rule) const {
-    agent::CommandLine command = {"iptables", "-w", operation};
-    command.insert(command.end(), rule.begin(), rule.end());
-    return agent::run_program(command, agent::time_left(context_));
-  }
-
-  /// As in the script, a firewall that reports an error has no rule. Otherwise, a node without
-  /// netfilter would fail its probe and its stop, and be fenced. Throws if iptables times out.
-  bool has(const Rule& rule) const {
-    const agent::ProgramResult checked = iptables("-C", rule);
-    if (checked.exit_code < 0) {
-      throw std::runtime_error(checked.result.reason);
-    }
-    if (checked.exit_code > 1) {
-      context_.log(agent::LogSeverity::warning, checked.result.reason);
-    }
-    return checked.exit_code == 0;
-  }
-
-  const ActionContext& context_;
-  std::vector<Rule> rules_;
+  Firewall firewall_;
+  StartedMark mark_;
+  std::optional<Firewall> other_;
 };
 
 /// Runs `work` if the native agent supports the parameters on this node.
 template <class Work>
-ActionResult with_firewall(const ActionContext& context, Work work) {
+ActionResult with_ports(const ActionContext& context, Work work) {
   const std::string action = text_parameter(context, "action");
   const Traffic traffic{text_parameter(context, "protocol"), text_parameter(context, "portno"),
                         text_parameter(context, "ip"), text_parameter(context, "direction")};
@@ -142,59 +136,49 @@ ActionResult with_firewall(const ActionContext& context, Work work) {
   if (context.is_true("reset_local_on_unblock_stop")) {
     return ActionResult::decline("reset_local_on_unblock_stop requires the script");
   }
-  auto rules = rules_for(traffic);
-  if (!rules || (action != "block" && action != "unblock")) {
-    return ActionResult::decline(
-        "the value of protocol, portno, action, ip or direction requires the script");
+  if (context.meta("promoted-max") || context.meta("master-max")) {
+    return ActionResult::decline("a promotable clone requires the script");
   }
-  const Firewall firewall(context, std::move(*rules));
-  return firewall.is_installed() ? work(firewall)
-                                 : ActionResult::decline("iptables is not installed");
-}
-
-bool blocks(const ActionContext& context) {
-  return context.parameter("action") == "block";
-}
-
-/// The script uses the same file. The rule alone does not show whether a resource is active,
-/// because an unblock resource removes the rule of a block resource.
-pseudo::StateFile state_file(const ActionContext& context) {
-  return pseudo::StateFile(std::string(context.state_directory()) + "/" +
-                           std::string(context.resource_id()));
+  const std::optional<Tool> tool = tool_of(context, traffic);
+  if (!tool || !is_supported(traffic, *tool) || (action != "block" && action != "unblock")) {
+    return ActionResult::decline(
+        "the value of firewall, protocol, portno, action, ip or direction requires the script");
+  }
+  return Firewall::is_installed(*tool)
+             ? work(Ports(context, *tool, traffic))
+             : ActionResult::decline("the program of the firewall is not installed");
 }
 
 class PortblockAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
-    return with_firewall(context, [&](const Firewall& firewall) {
-      if (ActionResult marked = pseudo::mark_started(state_file(context));
-          marked.code != OcfExitCode::success) {
-        return marked;
+    return with_ports(context, [&](const Ports& ports) {
+      ActionResult result = ports.mark().set();
+      if (result.code == OcfExitCode::success) {
+        result = ports.firewall().prepare();
       }
-      return blocks(context) ? firewall.block() : firewall.unblock();
+      return result.code == OcfExitCode::success ? ports.set_blocked(blocks(context)) : result;
     });
   }
 
   ActionResult stop(const ActionContext& context) override {
-    return with_firewall(context, [&](const Firewall& firewall) {
-      const ActionResult changed = blocks(context) ? firewall.unblock() : firewall.block();
-      return changed.code == OcfExitCode::success ? pseudo::mark_stopped(state_file(context))
-                                                  : changed;
+    return with_ports(context, [&](const Ports& ports) {
+      const ActionResult changed = ports.set_blocked(!blocks(context));
+      return changed.code == OcfExitCode::success ? ports.mark().clear() : changed;
     });
   }
 
   ActionResult monitor(const ActionContext& context) override {
-    return with_firewall(context, [&](const Firewall& firewall) {
-      if (firewall.is_blocked()) {
-        return blocks(context) ? ActionResult::ok()
-                               : ActionResult::not_running("the ports are blocked");
-      }
-      return state_file(context).exists() ? ActionResult::ok() : ActionResult::not_running();
+    return with_ports(context, [&](const Ports& ports) {
+      const bool is_blocked = ports.firewall().is_blocked();
+      return ports.mark().is_running(is_blocked)
+                 ? ActionResult::ok()
+                 : ActionResult::not_running(is_blocked ? "the ports are blocked" : "");
     });
   }
 
   ActionResult validate_all(const ActionContext& context) override {
-    return with_firewall(context, [](const Firewall&) { return ActionResult::ok(); });
+    return with_ports(context, [](const Ports&) { return ActionResult::ok(); });
   }
 };
 

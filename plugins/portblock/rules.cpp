@@ -3,9 +3,12 @@
 
 #include <arpa/inet.h>
 
+#include <algorithm>
 #include <cstdint>
-#include <string_view>
+#include <optional>
+#include <utility>
 
+#include "core/base/format.h"
 #include "core/base/number.h"
 #include "core/base/words.h"
 
@@ -37,6 +40,17 @@ bool is_port_list(std::string_view list) {
   return count <= kMaxPorts;
 }
 
+/// nft sorts a set, and does not accept the script's syntax for a range.
+bool is_ascending_without_ranges(std::string_view list) {
+  for (long previous = -1; !list.empty();) {
+    const long port = parse_number<long>(take_until(list, ',')).value_or(-1);
+    if (port <= std::exchange(previous, port)) {
+      return false;
+    }
+  }
+  return true;
+}
+
 /// iptables lists a host without /32, and a network without its host bits.
 bool is_listed_address(std::string_view text) {
   const bool is_network = text.find('/') != std::string_view::npos;
@@ -50,20 +64,64 @@ bool is_listed_address(std::string_view text) {
 
 }  // namespace
 
-std::optional<std::vector<Rule>> rules_for(const Traffic& traffic) {
-  const auto& [protocol, ports, address, direction] = traffic;
-  std::vector<Rule> rules;
-  if (direction == "in" || direction == "both") {
-    rules.push_back({"INPUT", "-p", protocol, "-d", address, "-m", "multiport", "--dports", ports,
-                     "-j", "DROP"});
+bool is_supported(const Traffic& traffic, Tool tool) {
+  return !chains_of(traffic).empty() && (traffic.protocol == "tcp" || traffic.protocol == "udp") &&
+         is_port_list(traffic.ports) && is_listed_address(traffic.address) &&
+         (tool == Tool::iptables || is_ascending_without_ranges(traffic.ports));
+}
+
+std::vector<Chain> chains_of(const Traffic& traffic) {
+  std::vector<Chain> chains;
+  if (traffic.direction == "in" || traffic.direction == "both") {
+    chains.push_back(Chain::input);
   }
-  if (direction == "out" || direction == "both") {
-    rules.push_back({"OUTPUT", "-p", protocol, "-s", address, "-m", "multiport", "--sports", ports,
-                     "-j", "DROP"});
+  if (traffic.direction == "out" || traffic.direction == "both") {
+    chains.push_back(Chain::output);
   }
-  const bool is_valid = !rules.empty() && (protocol == "tcp" || protocol == "udp") &&
-                        is_port_list(ports) && is_listed_address(address);
-  return is_valid ? std::optional(rules) : std::nullopt;
+  return chains;
+}
+
+const char* name_of(Chain chain) {
+  return chain == Chain::input ? "INPUT" : "OUTPUT";
+}
+
+Rule iptables_rule(const Traffic& traffic, Chain chain) {
+  const bool is_input = chain == Chain::input;
+  return {name_of(chain),
+          "-p",
+          traffic.protocol,
+          is_input ? "-d" : "-s",
+          traffic.address,
+          "-m",
+          "multiport",
+          is_input ? "--dports" : "--sports",
+          traffic.ports,
+          "-j",
+          "DROP"};
+}
+
+std::string nft_ports(const Traffic& traffic) {
+  Strings ports;
+  for (std::string_view list = traffic.ports; !list.empty();) {
+    ports.emplace_back(take_until(list, ','));
+  }
+  return ports.size() == 1 ? traffic.ports : "{ " + join(ports, ", ") + " }";
+}
+
+std::string nft_match(const Traffic& traffic, Chain chain) {
+  return formatted("ip {0}addr {1} {2} {0}port {3} ct state {{ established, related, new }}",
+                   chain == Chain::input ? 'd' : 's', traffic.address, traffic.protocol,
+                   nft_ports(traffic));
+}
+
+std::string nft_rule(const Traffic& traffic, Chain chain) {
+  return nft_match(traffic, chain) + " drop";
+}
+
+std::string nft_handle(std::string_view listing, const std::string& beginning) {
+  listing.remove_prefix(std::min(listing.find("\t" + beginning), listing.size()));
+  const std::string_view line = take_until(listing, '\n');
+  return std::string(line.substr(line.rfind(' ') + 1));
 }
 
 }  // namespace mainstay::portblock

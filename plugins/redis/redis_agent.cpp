@@ -137,7 +137,11 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "wait_last_known_master"},
 });
 
-constexpr agent::Description kDescription{.type = "redis", .parameters = kParameters};
+constexpr agent::Description kDescription{
+    .type = "redis",
+    .parameters = kParameters,
+    .tested_scripts = "4.12=a3f315000fd6 4.16/4.18=0e6a72bbe200",
+};
 
 }  // namespace
 }  // namespace mainstay::redis

@@ -5,11 +5,11 @@
 #include <charconv>
 #include <memory>
 
+#include "core/agent/mainstay_agent_start_record.h"
 #include "netlink/kernel_netlink.h"
 #include "plugins/route/settings.h"
 #include "plugins/shared/network/kernel_watch.h"
 #include "plugins/shared/network/outage.h"
-#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::route {
 namespace {
@@ -70,6 +70,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_NET_ADMIN",
+    .tested_scripts = "4.12/4.16/4.18=c397a6061c43",
+    .script_defaults = "",
 };
 
 /// Whether `ip route show` with the configured words would show this route.
@@ -81,7 +83,7 @@ bool fits(const Route& wanted, const Route& there) {
 }
 
 /// Holds the index of the device, which stays the same if the device is renamed.
-state::StartRecord record_of(const ActionContext& context) {
+agent::StartRecord record_of(const ActionContext& context) {
   return {context,
           {"Route", context.parameter("destination"), context.parameter("device"),
            context.parameter("gateway"), context.parameter("source"), context.parameter("table")}};

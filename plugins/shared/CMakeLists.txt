@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 # What several plugins are made of, by subject.
-mainstay_library(shared_state SOURCES state/start_record.cpp DEPENDS mainstay_agent_header)
 mainstay_library(shared_pseudo SOURCES pseudo/numbers.cpp pseudo/pause.cpp pseudo/state_file.cpp pseudo/steps.cpp DEPENDS mainstay_agent_header)
 mainstay_library(shared_process SOURCES process/program.cpp DEPENDS mainstay_base mainstay_agent_header)
 mainstay_library(shared_partial SOURCES partial/account.cpp partial/cluster_value.cpp partial/observation.cpp partial/socket.cpp
@@ -14,6 +13,6 @@ string(REGEX MATCH "^[0-9]+" sdbus_major "${sdbus_VERSION}")
 pkg_check_modules(libsystemd REQUIRED IMPORTED_TARGET libsystemd)
 mainstay_library(shared_systemd SOURCES systemd/sdbus_bus.cpp systemd/unit_control.cpp systemd/unit_journal.cpp systemd/unit_watch.cpp
                          systemd/units.cpp
-                 DEPENDS mainstay_base mainstay_agent_header mainstay_shared_state PkgConfig::sdbus PkgConfig::libsystemd)
+                 DEPENDS mainstay_base mainstay_agent_header PkgConfig::sdbus PkgConfig::libsystemd)
 set_source_files_properties(systemd/sdbus_bus.cpp systemd/unit_watch.cpp PROPERTIES
                             COMPILE_DEFINITIONS "MAINSTAY_SDBUS_MAJOR=${sdbus_major}")

@@ -61,6 +61,8 @@ constexpr Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
+    .tested_scripts = "2.1.5=d02e684c0979 3.0.0/3.0.3=ed8dd0fd8528",
+    .script_defaults = "state",
 };
 
 constexpr const char* kPromoted = "Promoted";

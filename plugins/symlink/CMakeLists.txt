@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
-mainstay_agent_plugin(symlink OCF symlink SOURCES symlink_agent.cpp name_watch.cpp DEPENDS mainstay_base mainstay_shared_state)
+mainstay_agent_plugin(symlink OCF symlink SOURCES symlink_agent.cpp name_watch.cpp DEPENDS mainstay_base)

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/agent/mainstay_agent.h"
-#include "plugins/shared/state/start_record.h"
+#include "core/agent/mainstay_agent_start_record.h"
 #include "plugins/symlink/name_watch.h"
 
 namespace mainstay::symlinks {
@@ -50,6 +50,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_DAC_OVERRIDE CAP_FOWNER",
+    .tested_scripts = "4.12/4.16=b55c89c60b60 4.18=596013b8c742",
+    .script_defaults = "",
 };
 
 /// Follows all links in an absolute path. Unlike weakly_canonical(), it also follows a link whose
@@ -97,7 +99,7 @@ class Link {
     return started;
   }
 
-  state::StartRecord record(const ActionContext& context) const {
+  agent::StartRecord record(const ActionContext& context) const {
     return {context, {"symlink", path_.native(), target_.native()}};
   }
 
@@ -191,6 +193,13 @@ class SymlinkAgent final : public agent::ResourceAgent {
       return before;
     }
     const Link link(context);
+    // The record has only one path, so the link of an earlier start must not stay at another.
+    if (const auto started = link.as_started(context)) {
+      if (ActionResult removed = started->remove_if_present(context);
+          removed.code != OcfExitCode::success) {
+        return removed;
+      }
+    }
     link.record_path(context);
     return link.create();
   }

@@ -65,6 +65,8 @@ constexpr agent::Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_DAC_READ_SEARCH",
+    .tested_scripts = "2.1.5=d5f35cc26561 3.0.0/3.0.3=700ffb815411",
+    .script_defaults = "pidfile",
 };
 
 pseudo::StateFile state_file(const ActionContext& context) {

@@ -114,7 +114,11 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "start_resources"},
 });
 
-constexpr agent::Description kDescription{.type = "VirtualDomain", .parameters = kParameters};
+constexpr agent::Description kDescription{
+    .type = "VirtualDomain",
+    .parameters = kParameters,
+    .tested_scripts = "4.12/4.16=7ee63807aea7 4.18=9e5acf64bcf4",
+};
 
 }  // namespace
 }  // namespace mainstay::virtualdomain

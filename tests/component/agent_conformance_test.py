@@ -13,6 +13,7 @@ import unittest
 import unittest.mock
 
 BUILD = None
+RELEASED = pathlib.Path(__file__).resolve().parents[3] / "shared/released"
 
 
 class Agents(unittest.TestCase):
@@ -56,6 +57,17 @@ class Agents(unittest.TestCase):
                 with self.subTest(plugin):
                     self.assertEqual(self.failed(f"{BUILD}/lib/mainstay/agents/{plugin}.so", *parameters), {})
 
+    def test_plugins_that_were_built_against_released_headers_pass(self):
+        for version in ("0.1.0", "0.2.0", "0.3.0"):
+            packages = list(RELEASED.glob(f"**/mainstay_{version}_*.deb"))
+            if not packages:
+                self.skipTest(f"{RELEASED} has no package of {version}")
+            with self.subTest(version), tempfile.TemporaryDirectory() as directory:
+                subprocess.run(["dpkg-deb", "--extract", packages[0], directory], check=True)
+                [plugin] = pathlib.Path(directory).glob("**/agents/dummy.so")
+                code, report = self.run_test(str(plugin))
+                self.assertEqual((code, report["failed"], report["native"]), (0, 0, True))
+
     def test_each_broken_rule_is_found(self):
         self.assertEqual(self.ill_mannered("none"), {})
         for fault, check, detail in (
@@ -94,6 +106,28 @@ class Agents(unittest.TestCase):
             self.assertEqual(list(self.failed(str(script))), ["a promotion score is set after start and monitor"])
             script.chmod(0o644)
             self.assertIn("the script is not executable", self.run_test(str(script))[1])
+
+    def warnings(self, *arguments):
+        code, report = self.run_test(*arguments)
+        self.assertEqual(code, 0, report)
+        return report["warnings"]
+
+    def test_a_stop_that_a_changed_link_misleads_is_a_warning(self):
+        with tempfile.TemporaryDirectory() as folder:
+            self.assertRegex(*self.warnings(BUILD + "/lib/mainstay/agents/dummy.so", f"state={folder}/one"), "path of 'state' had changed")
+            self.assertEqual(self.warnings(BUILD + "/lib/mainstay/agents/symlink.so", f"link={folder}/link", "target=/etc/passwd"), [])
+            self.assertEqual(os.listdir(folder), [])
+
+    def test_a_process_that_a_stop_leaves_is_a_warning(self):
+        with tempfile.TemporaryDirectory() as folder:
+            subprocess.run([BUILD + "/bin/mainstay", "agent", "new", "mine", "--language", "sh", "--directory", folder],
+                           stdout=subprocess.DEVNULL, check=True)
+            script = pathlib.Path(folder, "agent.sh")
+            self.assertEqual(self.warnings(str(script)), [])
+            # The process ends with the test.
+            script.write_text(script.read_text().replace("start() {",
+                                                         f"start() {{ tail --pid={os.getpid()} -f /dev/null >/dev/null 2>&1 &"))
+            self.assertRegex(*self.warnings(str(script)), r"^stop succeeded, but left process \d+ \(tail\)$")
 
     def test_nothing_is_done_to_what_runs_already(self):
         with tempfile.NamedTemporaryFile() as state:

@@ -394,6 +394,11 @@ class RealOutputs(unittest.TestCase):
         report = self.check("Drills", json.loads(self.request(200, "POST", "/commands", {"words": words})[0]["output"]))
         self.assertEqual([drill["result"] for drill in report["drills"]], ["passed"], report)
 
+    def check_notices(self):
+        self.mainstay("stonith", "create", "Fence", "fence_example", "action=off", "--disabled", "--force")
+        self.assertIn("runs 'off' for a reboot", self.request(200, "GET", "/check")[0]["notices"][-1]["problem"])
+        self.mainstay("stonith", "delete", "Fence")
+
     def check_commands(self):
         # A manual confirmation adds to the fencing history without running a fence agent.
         self.gate.write("nodes.xml", self.mainstay("cib").replace("</nodes>", '<node id="2" uname="node2"/></nodes>'))
@@ -419,6 +424,7 @@ class RealOutputs(unittest.TestCase):
         self.check_config_file()
         self.check_queries()
         self.check_operations()
+        self.check_notices()
         self.check_host_routes()
         self.check_undescribed_methods()
         self.request(200, "DELETE", "/session")

@@ -123,7 +123,7 @@ TEST_F(NativeAgent, BoundsWhatAnAgentAnswers) {
 TEST_F(NativeAgent, HandsADeclinedActionToTheScriptOrSaysWhyNot) {
   use_bad_plugins();
   const auto declined = perform(misbehaving("r", "decline"));
-  EXPECT_EQ(declined.exit_code, 6);
+  EXPECT_EQ(declined.exit_code, 5);
   EXPECT_EQ(declined.exit_reason, "mode=decline is for the script");
 }
 

@@ -128,12 +128,18 @@ class FakeNetlink : public Netlink {
     kernel_.routes.erase(found);
     return Done{};
   }
-  Status set_source(const Route& route, const IpAddress& source) override {
+  Status set_source(const Route& route, const std::optional<IpAddress>& source,
+                    std::uint8_t protocol) override {
     const auto found = position_of(route);
     if (found == kernel_.routes.end()) {
       return fail_errno("change", ESRCH);
     }
     found->source = source;
+    found->protocol = protocol;
+    return Done{};
+  }
+  Status set_selection_label(const IpAddress& /*ip*/, std::uint32_t /*label*/,
+                             bool /*is_present*/) override {
     return Done{};
   }
   Status find_way(const IpAddress& destination) override {

@@ -146,7 +146,7 @@
           </data-member>
         </class-decl>
         <namespace-decl name='abi'>
-          <class-decl name='ActionInput' size-in-bits='1152' is-struct='yes' visibility='default' id='type-id-28'>
+          <class-decl name='ActionInput' size-in-bits='1216' is-struct='yes' visibility='default' id='type-id-28'>
             <data-member access='public' layout-offset-in-bits='0'>
               <var-decl name='size' type-id='type-id-13' visibility='default'/>
             </data-member>
@@ -207,6 +207,9 @@
             <data-member access='public' layout-offset-in-bits='1088'>
               <var-decl name='is_cancelled' type-id='type-id-43' visibility='default'/>
             </data-member>
+            <data-member access='public' layout-offset-in-bits='1152'>
+              <var-decl name='script' type-id='type-id-18' visibility='default'/>
+            </data-member>
           </class-decl>
           <class-decl name='ActionOutput' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-40'>
             <data-member access='public' layout-offset-in-bits='0'>
@@ -230,7 +233,7 @@
               <var-decl name='value' type-id='type-id-18' visibility='default'/>
             </data-member>
           </class-decl>
-          <class-decl name='Plugin' size-in-bits='1664' is-struct='yes' visibility='default' id='type-id-34'>
+          <class-decl name='Plugin' size-in-bits='1792' is-struct='yes' visibility='default' id='type-id-34'>
             <data-member access='public' layout-offset-in-bits='0'>
               <var-decl name='abi_version' type-id='type-id-13' visibility='default'/>
             </data-member>
@@ -314,6 +317,12 @@
             </data-member>
             <data-member access='public' layout-offset-in-bits='1600'>
               <var-decl name='partial' type-id='type-id-14' visibility='default'/>
+            </data-member>
+            <data-member access='public' layout-offset-in-bits='1664'>
+              <var-decl name='tested_scripts' type-id='type-id-18' visibility='default'/>
+            </data-member>
+            <data-member access='public' layout-offset-in-bits='1728'>
+              <var-decl name='script_defaults' type-id='type-id-18' visibility='default'/>
             </data-member>
           </class-decl>
           <class-decl name='WatchInput' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-37'>

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host/action_runner.h"
 
-#include <poll.h>
-
 #include <algorithm>
 #include <chrono>
 #include <utility>
 
-#include "core/agent/fence_call.h"
 #include "core/executor/host/action_log.h"
+#include "core/executor/host/fence_plugin.h"
 #include "core/executor/host/parameter_kinds.h"
 #include "core/executor/host/process_mark.h"
 #include "core/executor/host/subreaper.h"
@@ -83,56 +81,25 @@ bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
          (call.action == "monitor" && code == agent::OcfExitCode::not_running);
 }
 
-/// As for a script, a failed action is repeated after a pause unless it has used most of the time.
-agent::ActionResult run_with_retries(agent::PluginInstance& plugin, const agent::AgentCall& call,
-                                     int tries, const agent::LogSink& log) {
-  constexpr std::chrono::milliseconds kPause{1'000};
-  while (true) {
-    agent::ActionResult result = plugin.run(call, log, {});
-    if (result.code != agent::OcfExitCode::err_generic || --tries <= 0 ||
-        call.deadline - std::chrono::steady_clock::now() - kPause < call.timeout * 3 / 10) {
-      return result;
-    }
-    ::poll(nullptr, 0, static_cast<int>(kPause.count()));
+/// The script is skipped only while it stays one with which the plugin was tested.
+agent::ActionResult observe(agent::PluginInstance& plugin, const agent::AgentCall& call,
+                            const InstalledScript::Admission& script, const agent::LogSink& log,
+                            const agent::AttributeSink& attributes) {
+  if (!script.is_tested) {
+    return agent::ActionResult::decline("the plugin was not tested with the installed script");
   }
-}
-
-/// A plugin switches and reports the power; all other actions are the script's.
-agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
-                                     const agent::AgentInfo& info, const agent::LogSink& log) {
-  if (call.action == "list") {  // Only the script's metadata shows whether it has targets to list.
-    return agent::ActionResult::decline("the native agent does not support the action list");
-  }
-  if (auto result = agent::result_without_agent(call, info)) {
-    return std::move(*result);
-  }
-  agent::AgentCall own = call;
-  own.action = agent::renamed_fence_action(call, info);
-  const bool is_native = own.action == "off" || own.action == "on" || own.action == "status" ||
-                         own.action == "monitor";
-  if (!is_native || own.action != agent::fence_action(call, info)) {
-    return agent::ActionResult::decline("the native agent does not support the action " +
-                                        own.action);
-  }
-  // The target must reach the plugin as it would reach the script. A default is another machine.
-  std::erase_if(own.parameters, [](const auto& item) { return !item.first.starts_with("pcmk_"); });
-  for (auto& [name, value] : agent::fence_parameters(call, info)) {
-    own.parameters[name] = std::move(value);
-  }
-  agent::ActionResult result =
-      run_with_retries(plugin, own, agent::configured_tries(call, info).value_or(1), log);
-  const bool is_off = result.code == agent::OcfExitCode::not_running;
-  if (own.action == "status" && (is_off || result.code == agent::OcfExitCode::success)) {
-    return agent::result_of_status(call, is_off);
-  }
-  return result;
+  agent::ActionResult observation = plugin.run(call, log, attributes);
+  observation.reason.insert(0, script.digest);
+  return observation;
 }
 
 }  // namespace
 
-NativeRunner::NativeRunner(PluginLibrary library, std::string state_directory,
-                           Watches::Tell changed, agent::AttributeSink attributes)
+NativeRunner::NativeRunner(PluginLibrary library, InstalledScript& script,
+                           std::string state_directory, Watches::Tell changed,
+                           agent::AttributeSink attributes)
     : library_(std::move(library)),
+      script_(script),
       kinds_(kinds_of(agent::describe(library_.table()))),
       state_directory_(std::move(state_directory)),
       attributes_(std::move(attributes)),
@@ -147,6 +114,10 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionL
   call.on_progress = [&](const std::string& text) {
     link.report(model::AgentReport::Kind::progress, {output.without_secrets(text)});
   };
+  InstalledScript::Admission script = script_.admit(call, log);
+  if (script.refusal) {
+    return ended(id, std::move(*script.refusal), output, link);
+  }
   const std::shared_ptr<agent::PluginInstance> agent = instance(call.resource);
   if (call.standard == "stonith") {
     forget(call.resource);
@@ -156,7 +127,9 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionL
   // Before the monitor looks: what changes between the two must not be missed.
   const bool watched =
       call.action == "monitor" && !call.is_probe() && watches_.keep(call, agent, log);
-  agent::ActionResult result = agent->run(call, log, attributes_);
+  agent::ActionResult result = library_.table().partial != 0
+                                   ? observe(*agent, call, script, log, attributes_)
+                                   : agent->run(call, log, attributes_);
   if (is_over(call, result.code)) {
     forget(call.resource);
   }

@@ -13,6 +13,7 @@
 
 #include "core/agent/agent_call.h"
 #include "core/agent/agent_info.h"
+#include "core/executor/host/installed_script.h"
 #include "core/executor/host/plugin_library.h"
 #include "core/executor/host/script_services.h"
 #include "core/executor/host/watches.h"
@@ -44,8 +45,9 @@ class NativeRunner final : public ActionRunner {
  public:
   /// `changed` receives a resource for which a watch has reported a change. `attributes` receives
   /// the node attributes that actions set. Both are called from any thread.
-  NativeRunner(PluginLibrary library, std::string state_directory, Watches::Tell changed,
-               agent::AttributeSink attributes);
+  /// `script` must outlive this.
+  NativeRunner(PluginLibrary library, InstalledScript& script, std::string state_directory,
+               Watches::Tell changed, agent::AttributeSink attributes);
   executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
   void unwatch(const std::string& resource) override;
 
@@ -54,6 +56,7 @@ class NativeRunner final : public ActionRunner {
   void forget(const std::string& key);
 
   PluginLibrary library_;
+  InstalledScript& script_;
   model::ParameterKinds kinds_;
   std::string state_directory_;
   agent::AttributeSink attributes_;

@@ -56,7 +56,9 @@ Json to_json(const Plugin& plugin) {
               {"actions", Json::array()},
               {"translations", Json::array()},
               {"types", plugin.types},
-              {"types_failure", plugin.types_failure}};
+              {"types_failure", plugin.types_failure},
+              {"tested_scripts", plugin.tested_scripts},
+              {"script_notice", plugin.script_notice}};
   for (const agent::ParameterInfo& parameter : plugin.info.parameters) {
     out["parameters"].push_back(to_json(parameter));
   }
@@ -131,6 +133,7 @@ Plugin plugin_of(const std::string& file, const Json& map) {
   }
   plugin.types = map.at("types").get<std::vector<std::string>>();
   plugin.types_failure = map.value("types_failure", "");
+  plugin.tested_scripts = map.value("tested_scripts", "");
   return plugin;
 }
 

@@ -49,14 +49,29 @@ executor::EndedFrame ExclusiveRunner::run(executor::RunFrame&& frame, const Acti
   if (directory_.empty() || frame.standard == "stonith") {
     return runner_.run(std::move(frame), link);
   }
-  const ActionRecordFile file(directory_, frame.resource);
-  if (const auto record = file.read()) {
-    if (const Status ended = end_interrupted(*record, frame); !ended) {
-      return failure_of(frame, ended.error());
+  if (!take_quiet(frame.resource, frame.interval > Duration{0})) {
+    const ActionRecordFile file(directory_, frame.resource);
+    if (const auto record = file.read()) {
+      if (const Status ended = end_interrupted(*record, frame); !ended) {
+        return failure_of(frame, ended.error());
+      }
+      file.remove();
     }
-    file.remove();
   }
-  return run_recorded(std::move(frame), link, file);
+  return run_recorded(std::move(frame), link);
+}
+
+bool ExclusiveRunner::take_quiet(const std::string& resource, bool recurs) {
+  const std::lock_guard lock(mutex_);
+  const auto found = is_quiet_.find(resource);
+  if (found == is_quiet_.end()) {
+    return false;
+  }
+  if (!recurs) {
+    is_quiet_.erase(found);
+    return false;
+  }
+  return std::exchange(found->second, false);
 }
 
 Status ExclusiveRunner::end_interrupted(const ActionRecord& record,
@@ -90,13 +105,14 @@ Status ExclusiveRunner::end_interrupted(const ActionRecord& record,
 }
 
 executor::EndedFrame ExclusiveRunner::run_recorded(executor::RunFrame&& frame,
-                                                   const ActionLink& link,
-                                                   const ActionRecordFile& file) {
+                                                   const ActionLink& link) {
+  const std::string resource = frame.resource;
+  const bool recurs = frame.interval > Duration{0};
   const rlim_t mark = new_mark();
   std::optional<Status> recorded;
   const auto record = [&] {
     if (!recorded) {
-      recorded = file.write({mark, self_, session_});
+      recorded = ActionRecordFile(directory_, resource).write({mark, self_, session_});
     }
   };
   // A native monitor changes nothing, so it needs a record only if it runs a program.
@@ -110,11 +126,16 @@ executor::EndedFrame ExclusiveRunner::run_recorded(executor::RunFrame&& frame,
   ActionLink own = link;
   own.on_killed = [&is_interrupted] { is_interrupted = true; };
   const auto late = std::chrono::steady_clock::now() + frame.timeout - kPluginReserve;
-  const MarkedThread marked(mark, record);
+  const MarkedThread marked(mark, std::ref(record));
   executor::EndedFrame answer = runner_.run(std::move(frame), own);
   if (!recorded) {
+    if (recurs && answer.ending == executor::Ending::done) {
+      const std::lock_guard lock(mutex_);
+      is_quiet_[resource] = true;
+    }
     return answer;
   }
+  const ActionRecordFile file(directory_, resource);
   if (is_interrupted || answer.ending == executor::Ending::timed_out ||
       (agents_ == Agents::plugin && answer.exit_code == model::kOcfErrGeneric &&
        std::chrono::steady_clock::now() >= late)) {

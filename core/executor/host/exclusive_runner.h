@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <mutex>
 #include <string>
+#include <unordered_map>
 
 #include "core/executor/host/action_record.h"
 #include "core/executor/host/action_runner.h"
@@ -23,19 +25,26 @@ class ExclusiveRunner final : public ActionRunner {
   /// `runner` must outlive this. With an empty `directory`, actions are only passed on.
   ExclusiveRunner(ActionRunner& runner, std::string directory, Agents agents);
   executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
-  void unwatch(const std::string& resource) override { runner_.unwatch(resource); }
+  void unwatch(const std::string& resource) override {
+    take_quiet(resource, false);
+    runner_.unwatch(resource);
+  }
 
  private:
+  /// Whether this recurring action can skip the system call that looks for a record.
+  bool take_quiet(const std::string& resource, bool recurs);
   /// Waits for at most half of the frame's timeout, and deducts the wait from it.
   Status end_interrupted(const ActionRecord& record, executor::RunFrame& frame) const;
-  executor::EndedFrame run_recorded(executor::RunFrame&& frame, const ActionLink& link,
-                                    const ActionRecordFile& file);
+  executor::EndedFrame run_recorded(executor::RunFrame&& frame, const ActionLink& link);
 
   ActionRunner& runner_;
   std::string directory_;
   Agents agents_;
   ProcessId self_;
   pid_t session_;
+  std::mutex mutex_;
+  /// True for a resource whose last action here was a recurring monitor that ran no program.
+  std::unordered_map<std::string, bool> is_quiet_;
 };
 
 }  // namespace mainstay::executor::host

@@ -7,10 +7,13 @@
 #include <set>
 
 #include "core/base/format.h"
+#include "core/base/words.h"
 #include "core/executor/catalog.h"
 #include "core/executor/host/catalog_json.h"
 #include "core/executor/host/connection_agent.h"
+#include "core/executor/host/inventory_cache.h"
 #include "core/executor/host/plugin_library.h"
+#include "core/executor/host/script_code.h"
 #include "core/executor/scripts.h"
 #include "core/model/agent_name.h"
 #include "ocf-compat/fence_agent.h"
@@ -127,6 +130,9 @@ std::string inspect(const std::string& file, bool with_types) {
     return render_inspection(library.error());
   }
   Plugin plugin{file, agent::describe(library->table()), {}};
+  if (const char* tested = library->table().tested_scripts) {
+    plugin.tested_scripts = tested;
+  }
   if (with_types) {
     add_types(plugin, library->table());
   }
@@ -138,6 +144,7 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
   if (!files) {
     return files.error();
   }
+  const std::string stamp = plugins_stamp(*files);
   Inventory inventory;
   std::set<std::string> known;
   std::vector<Result<Plugin>> plugins = look_at(places, *files, with_types);
@@ -153,7 +160,18 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
       inventory.plugins.push_back(std::move(*plugin));
     }
   }
+  if (places.saves_inventory) {
+    save_inventory(places.saved_inventory, stamp, inventory);
+  }
   return inventory;
+}
+
+void note_untested_scripts(const Places& places, Inventory& inventory) {
+  for (Plugin& plugin : inventory.plugins) {
+    if (const auto script = read_script_code(places.ocf, plugin.info)) {
+      plugin.script_notice = untested_script_notice(*script, plugin.tested_scripts);
+    }
+  }
 }
 
 Result<AgentNames> list_agents(const Places& places) {
@@ -204,6 +222,26 @@ std::optional<agent::AgentInfo> native_description(const Inventory& inventory,
   return std::nullopt;
 }
 
+bool has_parameters(const agent::AgentInfo& info, std::string_view names) {
+  while (!names.empty()) {
+    if (std::ranges::count(info.parameters, take_until(names, ','), &agent::ParameterInfo::name) ==
+        0) {
+      return false;
+    }
+  }
+  return true;
+}
+
+/// The script's description is complete, so the plugin's is used only without the script.
+Result<agent::AgentInfo> describe_fence_device(const Places& places, const model::AgentName& name) {
+  Result<agent::AgentInfo> script = ocf::describe_fence_agent(places.ocf, name.type);
+  if (script || script.error().code != make_error_code(Errc::not_found)) {
+    return script;
+  }
+  auto native = native_description(inventory_for(places, name).value_or({}), name);
+  return native ? Result<agent::AgentInfo>(std::move(*native)) : script;
+}
+
 void add_parameters_of_script(agent::AgentInfo& native, const agent::AgentInfo& script) {
   for (const agent::ParameterInfo& parameter : script.parameters) {
     const bool known = std::any_of(native.parameters.begin(), native.parameters.end(),
@@ -219,9 +257,13 @@ void add_parameters_of_script(agent::AgentInfo& native, const agent::AgentInfo& 
 }  // namespace
 
 Result<Inventory> inventory_for(const Places& places, const model::AgentName& name) {
-  const std::string stem = name.standard == "ocf" ? lower_case(name.type) : name.standard;
+  const std::vector<std::string> files = plugin_files(places.plugins).value_or({});
+  if (auto saved = load_inventory(places.saved_inventory, plugins_stamp(files), name)) {
+    return std::move(*saved);
+  }
+  const std::string stem = name.standard == "systemd" ? name.standard : lower_case(name.type);
   Inventory inventory;
-  for (const std::string& file : plugin_files(places.plugins).value_or({})) {
+  for (const std::string& file : files) {
     if (fs::path(file).stem() != stem) {
       continue;
     }
@@ -233,7 +275,8 @@ Result<Inventory> inventory_for(const Places& places, const model::AgentName& na
 }
 
 Result<agent::AgentInfo> describe_agent(const Places& places, const std::string& text,
-                                        bool script_only) {
+                                        bool script_only,
+                                        const std::optional<std::string>& wanted) {
   if (text.find('/') != std::string::npos && !text.starts_with("stonith:")) {
     Result<Plugin> plugin = look_at(places, {text}, false).front();
     if (plugin && plugin->info.partial) {
@@ -257,7 +300,8 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
     return ocf::describe_init_script(places.ocf, name->type);
   }
   if (name->standard == "stonith") {
-    return ocf::describe_fence_agent(places.ocf, name->type);
+    return script_only ? ocf::describe_fence_agent(places.ocf, name->type)
+                       : describe_fence_device(places, *name);
   }
   if (name->standard == "systemd" && executor::lacks_unit(system_files(), {}, name->type)) {
     return fail(Errc::not_found, "the systemd unit does not exist on this node");
@@ -273,7 +317,7 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
   const std::string provider = native ? native->provider : name->provider;
   const bool script =
       name->standard == "ocf" && ocf::script_exists(places.ocf, provider, name->type);
-  if (!script) {
+  if (!script || (native && wanted && has_parameters(*native, *wanted))) {
     return native ? Result<agent::AgentInfo>(std::move(*native))
                   : fail(Errc::not_found, "agent " + text + " is not installed");
   }

@@ -17,13 +17,17 @@ struct Places {
   std::string program;  ///< this program, to look at plugins in a process of their own
   std::string plugins;  ///< directory of the plugins
   ocf::Installation ocf;
+  std::string saved_inventory = "/run/mainstay/plugin-inventory";
+  bool saves_inventory = false;  ///< take_inventory() writes that file
 };
 
 struct Plugin {
   std::string file;
   agent::AgentInfo info;
-  std::vector<std::string> types;  ///< of a plugin for a whole class, if asked for
-  std::string types_failure = {};  ///< why `types` is incomplete
+  std::vector<std::string> types;   ///< of a plugin for a whole class, if asked for
+  std::string types_failure = {};   ///< why `types` is incomplete
+  std::string tested_scripts = {};  ///< see agent::Description
+  std::string script_notice = {};   ///< see note_untested_scripts()
 };
 
 struct BadPlugin {
@@ -43,9 +47,12 @@ std::string inspect(const std::string& file, bool with_types);
 /// Every *.so of the directory, sorted, each looked at by a process of its own: one that crashes or
 /// hangs while it is loaded is only one bad plugin.
 Result<Inventory> take_inventory(const Places& places, bool with_types);
-/// Only the plugin that is named after the agent's type or class, if it implements the agent.
-/// Otherwise the whole inventory, which takes a process for each plugin.
+/// At least the plugins that serve the agent. They come from the saved inventory, or from the file
+/// that is named after the agent's type or class. Otherwise this takes the whole inventory.
 Result<Inventory> inventory_for(const Places& places, const model::AgentName& name);
+
+/// Sets the script_notice of each plugin whose installed script is not a tested one.
+void note_untested_scripts(const Places& places, Inventory& inventory);
 
 /// The JSON of --catalog.
 std::string render_catalog(const Inventory& inventory);
@@ -59,8 +66,10 @@ Result<AgentNames> list_agents(const Places& places);
 
 /// The native agent's description with the parameters that only the script knows behind its own
 /// (they select the script); the script's where there is no native one. `script_only` passes over
-/// plugins. A name with a slash is a plugin's file, which is described alone.
+/// plugins. A name with a slash is a plugin's file, which is described alone. If the plugin has all
+/// parameters in the comma-separated `wanted`, the script does not run.
 Result<agent::AgentInfo> describe_agent(const Places& places, const std::string& text,
-                                        bool script_only);
+                                        bool script_only,
+                                        const std::optional<std::string>& wanted = {});
 
 }  // namespace mainstay::executor::host

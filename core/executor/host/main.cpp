@@ -27,6 +27,7 @@
 #include "core/executor/host/subreaper.h"
 #include "core/executor/scripts.h"
 #include "core/model/operation_codes.h"
+#include "ocf-compat/site_environment.h"
 
 namespace mainstay::executor::host {
 namespace {
@@ -40,6 +41,7 @@ struct Options {
   std::optional<std::string> catalog;
   std::string agent;
   std::string describe;
+  std::optional<std::string> parameters;
   std::string plugins;
   std::string ocf_root = "/usr/lib/ocf";
   std::string init_directory = "/etc/init.d";
@@ -56,6 +58,13 @@ struct Options {
   bool show_output = false;
   bool trace = false;
 };
+
+ocf::Installation installation_of(const Options& options) {
+  return {.root = options.ocf_root,
+          .init_directory = options.init_directory,
+          .fence_directory = options.fence_directory,
+          .tools = tools_directory()};
+}
 
 void prepare_to_serve(const Options& options) {
   speak(options.protocol);
@@ -106,11 +115,19 @@ int serve_plugin(const Options& options) {
     }
   }
   const agent::AgentInfo info = agent::describe(library->table());
-  send_frame(socket, executor::ReportFrame{
-                         .lines = {model::AgentName{info.standard, info.provider, info.type}.text(),
-                                   info.version, library->digest()}});
+  const auto report_build = [&, digest = library->digest()](const std::string& script_notice) {
+    executor::ReportFrame build{
+        .lines = {model::AgentName{info.standard, info.provider, info.type}.text(), info.version,
+                  digest}};
+    if (!script_notice.empty()) {
+      build.lines.push_back(script_notice);
+    }
+    send_frame(socket, build);
+  };
+  report_build("");
+  InstalledScript script(installation_of(options), library->table(), report_build);
   NativeRunner runner(
-      std::move(*library), options.state_directory,
+      std::move(*library), script, options.state_directory,
       [&socket](const std::string& resource) {
         send_frame(socket, executor::ChangedFrame{resource});
       },
@@ -132,16 +149,11 @@ int serve_plugin(const Options& options) {
 
 int serve_scripts(const Options& options) {
   prepare_to_serve(options);
-  ocf::Installation installation;
-  installation.root = options.ocf_root;
-  installation.tools = tools_directory();
-  installation.init_directory = options.init_directory;
-  installation.fence_directory = options.fence_directory;
   const UniqueFd socket(options.fd);
   ScriptServices services(options.services, [&socket](const std::string& resource) {
     send_frame(socket, executor::ChangedFrame{resource});
   });
-  ShellRunner runner(installation, options.state_directory, services,
+  ShellRunner runner(installation_of(options), options.state_directory, services,
                      options.show_output ? ocf::showing_output(options.trace) : ocf::Adjustment());
   BundleRunner with_bundles(runner);
   HealthCheckRunner with_checks(with_bundles);
@@ -158,11 +170,11 @@ int print_error(const Error& error) {
 
 int print_catalog(const Places& places, const std::string& agent) {
   const auto name = model::AgentName::parse(agent);
-  const Result<Inventory> inventory =
-      name ? inventory_for(places, *name) : take_inventory(places, false);
+  Result<Inventory> inventory = name ? inventory_for(places, *name) : take_inventory(places, false);
   if (!inventory) {
     return print_error(inventory.error());
   }
+  note_untested_scripts(places, *inventory);
   std::cout << render_catalog(*inventory) << '\n';
   return 0;
 }
@@ -179,7 +191,8 @@ int print_list(const Places& places) {
 }
 
 int print_description(const Places& places, const Options& options) {
-  const Result<agent::AgentInfo> info = describe_agent(places, options.describe, options.script);
+  const Result<agent::AgentInfo> info =
+      describe_agent(places, options.describe, options.script, options.parameters);
   if (!info) {
     return print_error(info.error());
   }
@@ -188,6 +201,7 @@ int print_description(const Places& places, const Options& options) {
 }
 
 int run(const Options& options) {
+  ocf::adopt_site_environment();
   if (!options.inspect.empty()) {
     std::cout << inspect(options.inspect, options.types) << '\n';
     return 0;
@@ -201,12 +215,11 @@ int run(const Options& options) {
   Places places;
   places.program = own_program();
   places.plugins = options.plugins.empty() ? plugin_directory() : options.plugins;
-  places.ocf.root = options.ocf_root;
-  places.ocf.init_directory = options.init_directory;
-  places.ocf.fence_directory = options.fence_directory;
+  places.ocf = installation_of(options);
   if (options.catalog) {
     if (!options.catalog->empty()) {
       places.plugins = *options.catalog;
+      places.saves_inventory = true;  // Only the daemon names the directory.
     }
     return print_catalog(places, options.agent);
   }
@@ -241,6 +254,10 @@ int main_of(int argc, char** argv) {
                  "Print the OCF metadata of an agent (CLASS:[PROVIDER:]TYPE) or of a plugin file");
   app.add_flag("--script", options.script,
                "With --describe: describe the script instead of the plugin");
+  app.add_option(
+         "--parameters", options.parameters,
+         "With --describe: parameters other than these comma-separated ones may be left out")
+      .value_is_optional();
   app.add_flag("--list", options.list, "Print the names of all agents");
   app.add_option("--inspect", options.inspect, "Print the metadata of this plugin file");
   app.add_flag("--types", options.types,

@@ -18,6 +18,7 @@
 #include "core/agent/agent_info.h"
 #include "core/base/process.h"
 #include "core/executor/host/installed.h"
+#include "core/executor/host/installed_script.h"
 #include "core/executor/host/plugin_library.h"
 #include "ocf-compat/environment.h"
 #include "ocf-compat/shell_agent.h"
@@ -65,7 +66,7 @@ int become_script(const agent::AgentInfo& info, const std::string& action,
                   const std::string& reason) {
   const std::string script = ocf::script_path({}, info.provider, info.type);
   if (!ocf::script_exists({}, info.provider, info.type)) {
-    return end_with(OcfExitCode::err_configured, reason);
+    return end_with(OcfExitCode::err_installed, reason);
   }
   ::execl(script.c_str(), script.c_str(), action.c_str(), nullptr);
   return end_with(OcfExitCode::err_installed, "cannot run " + script);
@@ -130,7 +131,9 @@ int run(const std::string& plugin, const std::string& file, const std::string& a
   std::error_code ignored;
   std::filesystem::create_directories(call.state_directory, ignored);
   agent::PluginInstance instance(library->table());
-  const agent::ActionResult result = instance.run(call, log_line, tell_attribute);
+  const auto refusal = InstalledScript({}, library->table()).admit(call, log_line).refusal;
+  const agent::ActionResult result =
+      refusal ? *refusal : instance.run(call, log_line, tell_attribute);
   if (result.code == OcfExitCode::declined) {
     return become_script(info, action, result.reason);
   }

@@ -3,9 +3,6 @@
 #define BOOST_DLL_USE_STD_FS
 #include "core/executor/host/plugin_library.h"
 
-#include <nettle/sha2.h>
-
-#include <array>
 #include <cstring>
 
 #include <boost/dll/shared_library.hpp>
@@ -14,6 +11,7 @@
 #include "core/base/child_process.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
+#include "core/executor/host/digest.h"
 
 namespace mainstay::executor::host {
 namespace {
@@ -25,21 +23,6 @@ constexpr const char* kSymbol = "mainstay_agent_plugin";
 namespace {
 
 constexpr std::size_t kMaxPluginSize = std::size_t{256} << 20U;
-
-std::string digest_of(const std::string& bytes) {
-  constexpr std::size_t kShownBytes = 6;
-  sha256_ctx state{};
-  sha256_init(&state);
-  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): nettle takes unsigned bytes
-  sha256_update(&state, bytes.size(), reinterpret_cast<const std::uint8_t*>(bytes.data()));
-  std::array<std::uint8_t, kShownBytes> sum{};
-  sha256_digest(&state, sum.size(), sum.data());
-  std::string text;
-  for (const std::uint8_t byte : sum) {
-    text += formatted("{:02x}", unsigned{byte});
-  }
-  return text;
-}
 
 /// A mapped file that is overwritten crashes the process, so a copy in memory is loaded. If that
 /// fails, the file itself is loaded: it may need $ORIGIN, or the system may forbid executable

@@ -2,7 +2,6 @@
 #include "core/report/config/import_text.h"
 
 #include <algorithm>
-#include <sstream>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -63,16 +62,15 @@ Strings settings_left_behind(const PacemakerHost& host) {
                         " does not apply to mainstayd. Copy the settings that you still need to "
                         "/etc/systemd/system/mainstayd.service.d/ on each node");
   }
-  std::istringstream lines(host.settings);
-  for (std::string line; std::getline(lines, line);) {
-    std::istringstream words(line);
-    std::string word;
-    if (words >> word && word == "export") {
-      words >> word;
-    }
-    if (word.starts_with("PCMK_")) {
-      sentences.push_back(word.substr(0, word.find('=')) +
-                          " in Pacemaker's environment file has no effect on mainstay");
+  for (const PacemakerSetting& setting : host.settings) {
+    const std::string what =
+        formatted("{} in {}, line {},", setting.name, setting.file, setting.line);
+    if (!setting.is_valid) {
+      sentences.push_back(what + " has no effect, because the line is not NAME=VALUE");
+    } else if (!setting.reaches_agents) {
+      sentences.push_back(what + " has no effect, because mainstay sets this variable for agents");
+    } else if (setting.name.starts_with("PCMK_") || setting.name == "VALGRIND_OPTS") {
+      sentences.push_back(what + " has no effect on mainstay. Only agents receive it");
     }
   }
   return sentences;
@@ -110,8 +108,10 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
   add_new(state->options.have_watchdog ? findings.obstacles : findings.differences,
           forecast::unfenceable_nodes(cib, *state));
   for (const std::string& line : verify_cib(cib, "cib", now).lines) {
-    if (line.find("\terror: ") != std::string::npos) {
-      add_new(findings.differences, {line.substr(line.find("\terror: ") + 8)});
+    for (const std::string_view severity : {"\terror: ", "\tnotice: "}) {
+      if (const std::size_t at = line.find(severity); at != std::string::npos) {
+        add_new(findings.differences, {line.substr(at + severity.size())});
+      }
     }
   }
   return findings;

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
@@ -15,10 +16,19 @@ struct ImportFindings {
   Strings obstacles;    ///< the parts that would stop working
 };
 
+/// A variable in Pacemaker's environment file. Its value may be a secret, so it is left out.
+struct PacemakerSetting {
+  std::string file;
+  int line = 0;
+  std::string name;
+  bool is_valid = true;
+  bool reaches_agents = true;
+};
+
 /// Pacemaker's settings outside the CIB on one host.
 struct PacemakerHost {
-  Strings drop_ins;      ///< paths of the files that change pacemaker.service
-  std::string settings;  ///< the text of /etc/default/pacemaker
+  Strings drop_ins;  ///< paths of the files that change pacemaker.service
+  std::vector<PacemakerSetting> settings;
 };
 
 /// Sentences for ImportFindings::differences.

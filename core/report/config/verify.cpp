@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include <pugixml.hpp>
 
+#include "core/agent/fence_actions.h"
 #include "core/base/format.h"
 #include "core/cib/node_names.h"
 #include "core/cib/validate.h"
@@ -29,6 +31,21 @@ constexpr std::array kNoFencing{
 void add(Verdict& verdict, const char* origin, const char* severity, const std::string& message) {
   (severity[0] == 'e' ? verdict.errors : verdict.warnings) = true;
   verdict.lines.push_back(formatted("({}) \t{}: {}", origin, severity, message));
+}
+
+/// A notice changes no exit code.
+void note_fence_actions(Verdict& verdict, const model::ClusterState& state) {
+  std::set<std::string> devices;
+  for (const model::Resource& resource : state.resources) {
+    if (resource.agent.standard == "stonith" && resource.parameters.on(-1).contains("action") &&
+        devices.insert(resource.base).second) {
+      const std::string reboot = agent::replaced_fence_action(resource.parameters.on(-1), "reboot");
+      verdict.lines.push_back(formatted(
+          "(fence_device) \tnotice: fence device {} has the deprecated parameter action, and runs "
+          "'{}' for a reboot. Use pcmk_reboot_action and pcmk_off_action instead",
+          resource.base, reboot.empty() ? "reboot" : reboot));
+    }
+  }
 }
 
 /// Counts the primitives that no constraint limits, and all instances of an anonymous clone as one.
@@ -102,6 +119,7 @@ Verdict verify_state(const cib::Document& cib, const std::string& source,
   for (const std::string& fault : forecast::fencing_faults(cib, *state)) {
     add_warning(verdict, "fencing", fault);
   }
+  note_fence_actions(verdict, *state);
   check_probe_count(verdict, *state);
   for (const std::string& problem : state->problems) {
     add(verdict, "unpack_constraints", "error", problem);

@@ -19,6 +19,7 @@ struct Build {
   std::string version;
   std::string digest;
   std::string file;
+  std::string script_notice = {};
 };
 
 /// Sorted by agent, then by node.
@@ -26,8 +27,9 @@ std::vector<Build> builds_of(const model::PrivateAttributes& reports) {
   std::vector<Build> builds;
   for (const auto& [node, attributes] : reports) {
     for (model::AgentReport& report : model::reports_of(reports, node, Kind::build)) {
-      report.lines.resize(3);
-      builds.push_back({report.lines[0], node, report.lines[1], report.lines[2], report.subject});
+      report.lines.resize(4);
+      builds.push_back({report.lines[0], node, report.lines[1], report.lines[2], report.subject,
+                        report.lines[3]});
     }
   }
   std::ranges::stable_sort(builds, {}, &Build::agent);
@@ -96,6 +98,11 @@ std::string plugin_builds_text(const model::PrivateAttributes& reports) {
   for (const std::string& agent : differing) {
     text += formatted("The nodes use different builds of {}\n", agent);
   }
+  for (const Build& row : rows) {
+    if (!row.script_notice.empty()) {
+      text += formatted("On {}, {}\n", row.node, row.script_notice);
+    }
+  }
   return text;
 }
 
@@ -106,7 +113,8 @@ std::string plugin_builds_json(const model::PrivateAttributes& reports) {
                     {"node", build.node},
                     {"version", build.version},
                     {"sha256", build.digest},
-                    {"file", build.file}});
+                    {"file", build.file},
+                    {"script_notice", build.script_notice}});
   }
   return to_document(json);
 }

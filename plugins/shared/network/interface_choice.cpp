@@ -13,12 +13,28 @@ using netlink::Route;
 
 bool holds(const Route& route, const WantedAddress& wanted, const IpAddress& ip) {
   const unsigned longest = wanted.prefix.value_or(netlink::bit_length(ip.family()));
-  return route.link != 0 && route.type == RTN_UNICAST && route.prefix > 0 &&
+  const bool is_skipped = wanted.route_rule != RouteRule::lowest_metric &&
+                          route.prefix == netlink::bit_length(ip.family());
+  return !is_skipped && route.link != 0 && route.type == RTN_UNICAST && route.prefix > 0 &&
          route.prefix <= longest && netlink::share_prefix(route.destination, ip, route.prefix);
 }
 
-bool is_better(const Route& left, const Route& right) {
-  return left.prefix != right.prefix ? left.prefix > right.prefix : left.metric < right.metric;
+/// findif.sh sorts lines that begin with the metric. A route without one is sorted by the number
+/// with which its destination begins. The script must find an address that the plugin has added, so
+/// the order is the same.
+double sort_key(const Route& route) {
+  const auto bytes = route.destination.bytes();
+  const double scale = bytes[1] < 10 ? 10 : bytes[1] < 100 ? 100 : 1'000;
+  return route.metric != 0 ? route.metric : bytes[0] + bytes[1] / scale;
+}
+
+bool is_better(const Route& left, const Route& right, RouteRule rule) {
+  if (rule == RouteRule::lowest_metric && sort_key(left) != sort_key(right)) {
+    return sort_key(left) < sort_key(right);
+  }
+  return left.prefix != right.prefix
+             ? left.prefix > right.prefix
+             : rule == RouteRule::longest_prefix || left.metric < right.metric;
 }
 
 const Route* find_route(const WantedAddress& wanted, const Surroundings& surroundings,
@@ -32,7 +48,7 @@ const Route* find_route(const WantedAddress& wanted, const Surroundings& surroun
     const bool on_nic = wanted.nic.empty() || route.link == *surroundings.nic;
     const bool of_origin = !wanted.protocol || route.protocol == *wanted.protocol;
     if (connected && on_nic && of_origin && holds(route, wanted, ip) &&
-        (best == nullptr || is_better(route, *best))) {
+        (best == nullptr || is_better(route, *best, wanted.route_rule))) {
       best = &route;
     }
   }
@@ -84,9 +100,21 @@ std::optional<IpAddress> choose_broadcast(const WantedAddress& wanted,
 }  // namespace
 
 bool needs_route(const WantedAddress& wanted, bool adding) {
-  const bool for_broadcast =
-      adding && wanted.broadcast_rule == BroadcastRule::from_route && wanted.is_ipv4();
-  return wanted.nic.empty() || !wanted.prefix || for_broadcast;
+  const bool inherits = wanted.broadcast_rule == BroadcastRule::from_route || !wanted.is_ipv4();
+  return wanted.nic.empty() || !wanted.prefix || (adding && inherits);
+}
+
+bool depends_on_rule(const WantedAddress& wanted, const Surroundings& surroundings) {
+  int count = 0;
+  for (const Route& route : surroundings.main_routes) {
+    if (wanted.ip && route.prefix > 0 &&
+        netlink::share_prefix(route.destination, *wanted.ip, route.prefix)) {
+      if (++count > 1 || route.prefix == netlink::bit_length(wanted.ip->family())) {
+        return true;
+      }
+    }
+  }
+  return false;
 }
 
 std::variant<Choice, std::string> choose_interface(const WantedAddress& wanted,
@@ -105,14 +133,10 @@ std::variant<Choice, std::string> choose_interface(const WantedAddress& wanted,
     route = find_loopback_route(surroundings, ip);
   }
   Choice choice;
-  if (wanted.nic.empty() || !wanted.prefix) {
-    if (route == nullptr) {
-      return "Unable to find nic or netmask.";
-    }
-    if (ip.family() == Family::inet && route->prefix == 32 && !wanted.prefix) {
-      return "Unable to find cidr_netmask.";
-    }
+  if ((wanted.nic.empty() || !wanted.prefix) && route == nullptr) {
+    return "Unable to find nic or netmask.";
   }
+  choice.metric = route != nullptr ? route->metric : 0;
   choice.link = wanted.nic.empty() ? std::optional(route->link) : surroundings.nic;
   choice.prefix = wanted.prefix ? *wanted.prefix : route->prefix;
   choice.broadcast = choose_broadcast(wanted, surroundings, route, ip, choice.prefix);

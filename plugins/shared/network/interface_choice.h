@@ -3,7 +3,7 @@
 // findif in resource-agents, on values. Pure.
 //
 // The route to the address decides: of all routes of the main table that hold it (IPv4: directly
-// connected ones only), default routes left out, the longest prefix wins, then the lowest metric. A
+// connected ones only), default routes left out, the RouteRule selects one. A
 // prefix longer than the configured one never matches. What is configured (nic, cidr_netmask,
 // broadcast) is not overruled.
 #pragma once
@@ -22,6 +22,8 @@ struct Choice {
   std::optional<int> link;  ///< none: a nic is configured that does not exist
   unsigned prefix = 0;
   std::optional<netlink::IpAddress> broadcast;
+  std::uint32_t metric = 0;  ///< of the route
+  bool operator==(const Choice&) const = default;
 };
 
 /// What the kernel says, read once.
@@ -33,8 +35,11 @@ struct Surroundings {
 };
 
 /// False when nic and prefix are configured; an address that is about to be added (`adding`) also
-/// needs its broadcast address, which may depend on the route.
+/// needs its broadcast address or its metric, which may depend on the route.
 bool needs_route(const WantedAddress& wanted, bool adding);
+
+/// Whether the RouteRule can affect the choice.
+bool depends_on_rule(const WantedAddress& wanted, const Surroundings& surroundings);
 
 /// The choice, or why there is none.
 std::variant<Choice, std::string> choose_interface(const WantedAddress& wanted,

@@ -5,6 +5,14 @@ namespace mainstay::network {
 
 using agent::ActionResult;
 
+RouteRule route_rule_of(const agent::ActionContext& context) {
+  if (context.script_contains("int(mask)>=best")) {
+    return RouteRule::longest_prefix;
+  }
+  return context.script_contains("| sort -k 1n -u |") ? RouteRule::lowest_metric
+                                                      : RouteRule::as_kernel;
+}
+
 std::optional<ActionResult> check_address(const WantedAddress& wanted) {
   if (!wanted.ip || (wanted.is_ipv4() && wanted.ip->bytes()[0] == 0)) {
     return ActionResult::misconfigured("IP address [" + wanted.ip_text + "] not valid.");

@@ -19,6 +19,16 @@ enum class BroadcastRule : std::uint8_t {
   given
 };
 
+/// Which route selects the interface if several contain the address.
+enum class RouteRule : std::uint8_t {
+  as_kernel,       ///< the longest prefix, then the lowest metric, without host routes
+  longest_prefix,  ///< the last route with the longest prefix, without host routes
+  lowest_metric
+};
+
+/// The rule of the installed findif.sh.
+RouteRule route_rule_of(const agent::ActionContext& context);
+
 struct WantedAddress {
   std::string ip_text;
   std::optional<netlink::IpAddress> ip;  ///< none: `ip_text` is no address
@@ -29,6 +39,7 @@ struct WantedAddress {
   std::string broadcast_text;
   std::optional<netlink::IpAddress> broadcast;
   std::optional<std::uint8_t> protocol;  ///< only routes of this origin count
+  RouteRule route_rule = RouteRule::as_kernel;
 
   bool is_ipv4() const { return ip_text.find(':') == std::string::npos; }
 };

@@ -36,6 +36,18 @@ std::optional<seconds> seconds_of(const ActionContext& context, const char* name
   return value ? std::optional(seconds(*value)) : std::nullopt;
 }
 
+bool is_trimmed_by_script(std::string_view value) {
+  return value.ends_with(' ') || value.ends_with('\t') ||
+         (value.size() > 1 && value.starts_with('"') && value.ends_with('"'));
+}
+
+/// The script may succeed where the plugin cannot. Without it, a transient error stays one.
+ActionResult result_of(const ActionContext& context, const Error& error) {
+  return context.has_script() || error.code == make_error_code(Errc::unsupported)
+             ? ActionResult::decline(error.context)
+             : ActionResult::failed(error.context);
+}
+
 /// No device announces a change of the power state, so the callers poll.
 void pause(Clock::duration length, Clock::time_point deadline) {
   std::this_thread::sleep_until(std::min(Clock::now() + length, deadline));
@@ -77,7 +89,7 @@ ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power
 
 }  // namespace
 
-Result<PowerAgent::Session> PowerAgent::open(const ActionContext& context) {
+Status PowerAgent::check_values(const ActionContext& context) const {
   if (!seconds_of(context, "power_wait") || !seconds_of(context, "power_timeout")) {
     return fail(Errc::unsupported, "power_wait or power_timeout is not a whole number");
   }
@@ -89,19 +101,47 @@ Result<PowerAgent::Session> PowerAgent::open(const ActionContext& context) {
       return fail(Errc::unsupported, formatted("{} and {} have different values", name, alias));
     }
   }
-  const auto deadline = std::min(Clock::now() + kConnectTimeout, context.deadline() - kMargin);
-  Result<std::unique_ptr<PowerSwitch>> device = connect(context, deadline);
-  const Result<Power> state = device ? (*device)->read(deadline) : device.error();
-  if (!state) {
-    return state.error();
+  for (const auto& [name, value] : context.parameters()) {
+    if (!std::string_view(name).starts_with("pcmk_") && is_trimmed_by_script(value)) {
+      return fail(Errc::unsupported, formatted("{} is quoted or ends with a space", name));
+    }
   }
-  return Session{std::move(*device), *state};
+  return check(context);
+}
+
+/// Without a script, a device that is slow or briefly silent gets the whole timeout.
+Result<PowerAgent::Session> PowerAgent::open(const ActionContext& context) {
+  if (const Status supported = check_values(context); !supported) {
+    return supported.error();
+  }
+  const auto end = context.deadline() - kMargin;
+  const auto deadline = context.has_script() ? std::min(Clock::now() + kConnectTimeout, end) : end;
+  while (true) {
+    const auto begin = Clock::now();
+    Result<std::unique_ptr<PowerSwitch>> device = connect(context, deadline);
+    const Result<Power> state = device ? (*device)->read(deadline) : device.error();
+    if (state) {
+      return Session{std::move(*device), *state};
+    }
+    // A prompt refusal is not repeated, because failed logins can lock the account.
+    if (Clock::now() - begin < kConnectTimeout || Clock::now() >= deadline) {
+      return state.error();
+    }
+  }
+}
+
+ActionResult PowerAgent::validate_all(const ActionContext& context) {
+  if (parameter(context, "ip", "ipaddr").empty()) {
+    return ActionResult::misconfigured("parameter ip is required");
+  }
+  const Status supported = check_values(context);
+  return supported ? ActionResult::ok() : result_of(context, supported.error());
 }
 
 ActionResult PowerAgent::monitor(const ActionContext& context) {
   const Result<Session> session = open(context);
   if (!session) {
-    return ActionResult::decline(session.error().context);
+    return result_of(context, session.error());
   }
   const bool is_off = context.action() == "status" && session->state == Power::off;
   return is_off ? ActionResult::not_running() : ActionResult::ok();
@@ -110,7 +150,7 @@ ActionResult PowerAgent::monitor(const ActionContext& context) {
 ActionResult PowerAgent::switch_to(Power wanted, const ActionContext& context) {
   const Result<Session> session = open(context);
   if (!session) {
-    return ActionResult::decline(session.error().context);
+    return result_of(context, session.error());
   }
   const seconds power_wait = seconds_of(context, "power_wait").value_or(seconds(0));
   const seconds limit = seconds_of(context, "power_timeout").value_or(seconds(0));
@@ -124,6 +164,11 @@ ActionResult PowerAgent::switch_to(Power wanted, const ActionContext& context) {
 std::string parameter(const ActionContext& context, const char* name, const char* older_name) {
   return std::string(
       context.configured(name).value_or(context.configured(older_name).value_or("")));
+}
+
+std::optional<unsigned short> port_of(const ActionContext& context) {
+  const auto port = parse_number<unsigned short>(context.parameter("ipport"));
+  return port && std::to_string(*port) == context.parameter("ipport") ? port : std::nullopt;
 }
 
 bool is_enabled(std::string_view value) {

@@ -5,6 +5,7 @@
 #include <array>
 #include <chrono>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "core/agent/mainstay_agent.h"
@@ -38,6 +39,7 @@ class PowerAgent : public agent::ResourceAgent {
   }
   agent::ActionResult stop(const agent::ActionContext& /*context*/) override { return {}; }
   agent::ActionResult monitor(const agent::ActionContext& context) override;
+  agent::ActionResult validate_all(const agent::ActionContext& context) override;
   agent::ActionResult power_off(const agent::ActionContext& context) override {
     return switch_to(Power::off, context);
   }
@@ -46,6 +48,8 @@ class PowerAgent : public agent::ResourceAgent {
   }
 
  protected:
+  /// Errc::unsupported if the values of the parameters require the script.
+  virtual Status check(const agent::ActionContext& /*context*/) const { return Done{}; }
   /// After an error the script runs the action: it may support what the plugin does not.
   virtual Result<std::unique_ptr<PowerSwitch>> connect(const agent::ActionContext& context,
                                                        Clock::time_point deadline) = 0;
@@ -55,6 +59,7 @@ class PowerAgent : public agent::ResourceAgent {
     std::unique_ptr<PowerSwitch> device;
     Power state;
   };
+  Status check_values(const agent::ActionContext& context) const;
   Result<Session> open(const agent::ActionContext& context);
   agent::ActionResult switch_to(Power wanted, const agent::ActionContext& context);
 };
@@ -62,6 +67,9 @@ class PowerAgent : public agent::ResourceAgent {
 /// The value of a parameter that also has an older name; empty if neither is configured.
 std::string parameter(const agent::ActionContext& context, const char* name,
                       const char* older_name);
+
+/// The parameter ipport. Nothing unless it is a plain decimal number.
+std::optional<unsigned short> port_of(const agent::ActionContext& context);
 
 /// Whether the fence-agents library takes this value as true.
 bool is_enabled(std::string_view value);

@@ -10,10 +10,10 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "core/agent/mainstay_agent_start_record.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
-#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::systemd {
 namespace {
@@ -129,7 +129,7 @@ Result<ActionResult> stopped_result(const ActionContext& context, Bus& bus, cons
 }
 
 /// Holds the unit that an alias named at the start. Other names have no record.
-state::StartRecord record_of(const ActionContext& context, const std::string& unit) {
+agent::StartRecord record_of(const ActionContext& context, const std::string& unit) {
   return {context, {"systemd", unit}};
 }
 
@@ -350,7 +350,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
 
 ActionResult UnitControl::stop(const ActionContext& context, const std::string& unit) const {
   ActionResult result = stop_unit(context, unit);
-  const state::StartRecord record = record_of(context, unit);
+  const agent::StartRecord record = record_of(context, unit);
   if (const auto former = record.read(); former && result.code == OcfExitCode::success) {
     result = stop_unit(context, *former);
     if (result.code == OcfExitCode::success) {

@@ -308,6 +308,8 @@ TEST(FilesystemOnTheKernel, UnmountsAMountOfTheScriptAfterTheLinkHasMoved) {
   EXPECT_EQ(
       codes_of(disk(), with_links(kOtherFilesystem, {"probe", "other:start", kMoveLinks, "stop"})),
       (std::vector<int>{7, 0, 0}));
+  EXPECT_EQ(codes_of(disk(), with_links(kSnapshot, {"other:start", kMoveLinks, "start", "stop"})),
+            (std::vector<int>{0, 1, 0}));
   EXPECT_EQ(codes_of(disk(), with_links(kSnapshot, {"other:start", kMoveLinks, "probe", "stop"})),
             (std::vector<int>{0, 0, 0}));
 }

@@ -19,8 +19,8 @@ const Agent kIpaddr2{
     .story = {"probe", "stop", "start", "monitor", "start", "probe", "validate-all", "stop",
               "monitor", "stop"},
     .common = {{"arp_interval", "10"}},
-    .left_to_script = {"lvs_support", "lvs_ipv6_addrlabel", "lvs_ipv6_addrlabel_value", "mac",
-                       "clusterip_hash", "send_arp_opts", "network_namespace"},
+    .left_to_script = {"lvs_support", "mac", "clusterip_hash", "send_arp_opts",
+                       "network_namespace"},
 };
 
 const std::string kIp = "192.168.56.10";

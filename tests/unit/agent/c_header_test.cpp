@@ -85,6 +85,7 @@ TEST(CHeader, ActionInputHasTheSameLayout) {
   SAME_FIELD(set_attribute);
   SAME_FIELD(progress);
   SAME_FIELD(is_cancelled);
+  SAME_FIELD(script);
 }
 
 TEST(CHeader, ActionOutputHasTheSameLayout) {
@@ -143,6 +144,8 @@ TEST(CHeader, PluginHasTheSameLayout) {
   SAME_FIELD(translation_size);
   SAME_FIELD(try_list_types);
   SAME_FIELD(partial);
+  SAME_FIELD(tested_scripts);
+  SAME_FIELD(script_defaults);
 }
 
 // NOLINTEND(bugprone-sizeof-expression)

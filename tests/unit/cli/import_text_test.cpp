@@ -38,10 +38,14 @@ TEST(Import, SaysWhatWillBeOtherwise) {
 TEST(Import, NamesSettingsOutsideTheCib) {
   EXPECT_THAT(
       settings_left_behind({.drop_ins = {"/d/00-db.conf"},
-                            .settings = "# PCMK_debug=yes\r\n\n PCMK_node_start_state=standby\r\n"
-                                        "export PCMK_fail_fast=yes\nVALGRIND_OPTS=x\n"}),
-      ElementsAre(HasSubstr("/d/00-db.conf does not apply"), HasSubstr("PCMK_node_start_state in"),
-                  HasSubstr("PCMK_fail_fast in")));
+                            .settings = {{"/f", 2, "PCMK_node_start_state"},
+                                         {"/f", 3, "https_proxy"},
+                                         {"/f", 4, "export TZ", false},
+                                         {"/f", 5, "OCF_ROOT", true, false}}}),
+      ElementsAre(HasSubstr("/d/00-db.conf does not apply"),
+                  HasSubstr("PCMK_node_start_state in /f, line 2, has no effect on mainstay"),
+                  HasSubstr("export TZ in /f, line 4, has no effect, because the line"),
+                  HasSubstr("OCF_ROOT in /f, line 5, has no effect, because mainstay")));
 }
 
 TEST(Import, StopsPacemakerOnlyInMaintenance) {

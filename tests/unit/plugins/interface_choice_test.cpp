@@ -125,7 +125,10 @@ TEST(ChooseInterface, ServesNothingOnAMissingNic) {
 TEST(ChooseInterface, WantsAMaskIfOnlyAHostRouteMatches) {
   Surroundings around;
   around.main_routes = {route("10.1.1.1", 32, 2)};
-  EXPECT_EQ(refusal(wish("10.1.1.1"), around), "Unable to find cidr_netmask.");
+  EXPECT_EQ(refusal(wish("10.1.1.1"), around), "Unable to find nic or netmask.");
+  WantedAddress with_newer_script = wish("10.1.1.1");
+  with_newer_script.route_rule = mainstay::network::RouteRule::lowest_metric;
+  EXPECT_EQ(std::get<Choice>(choose_interface(with_newer_script, around)).prefix, 32U);
 }
 
 TEST(ChooseInterface, FindsLoopbackInTheLocalTable) {
