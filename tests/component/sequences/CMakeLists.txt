@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: Apache-2.0
+add_executable(agent_driver driver_main.cpp)
+target_include_directories(agent_driver PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(agent_driver PRIVATE mainstay_executor mainstay_linux)
+set_target_properties(agent_driver PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+
+set(run ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_BINARY_DIR})
+add_test(NAME component_agent_sequences COMMAND ${run} --count 3)
+set_tests_properties(component_agent_sequences PROPERTIES LABELS component TIMEOUT 900 COST 60 SKIP_RETURN_CODE 77)
+foreach(suite bookworm trixie sid)
+  add_test(NAME night_agent_sequences_${suite} COMMAND ${run} --scripts ${suite})
+  set_tests_properties(night_agent_sequences_${suite} PROPERTIES LABELS night TIMEOUT 14400 SKIP_RETURN_CODE 77)
+endforeach()
