@@ -6,9 +6,10 @@ add_library(booth_netlink MODULE nightly/booth_netlink.cpp)
 set_target_properties(booth_netlink PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 # These modules are split into one test for each parameter.
-set(night_apache_parameters 0 1 2 3)
+set(night_apache_parameters 0 1 2 3 bookworm trixie sid)
 set(night_fault_injection_parameters 2 3 without_fencing)
 set(night_generated_parity_parameters 2 3 remote)
+set(night_partial_agents_parameters bookworm trixie sid)
 set(night_replication_parameters pgsql mariadb redis)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
@@ -52,7 +53,8 @@ set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY 
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
-  night_bundles night_partial_agents night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
+  night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
+  night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
 
 # These are long, and they need both processor cores or depend on timing.
 set_tests_properties(night_fast_failover night_nfs night_shell_agents night_script_events night_watchdog night_power_cuts

@@ -126,6 +126,9 @@ class Bmcs:
         server.stdout.readline()
         return f"ip={address} username={USER} password={PASSWORD}"
 
+    def pid(self, host):
+        return self._running[host].pid
+
     def end(self, host):
         """The BMC itself is dead."""
         process = self._running.pop(host, None)
@@ -150,6 +153,7 @@ class Bmcs:
     def stop(self):
         for host in list(self._running):
             self.end(host)
+        self._socket.shutdown(socket.SHUT_RDWR)  # A thread that stayed in accept() could serve the socket of the next lab.
         self._socket.close()
         for boot in self._boots.values():
             boot.join()

@@ -6,7 +6,9 @@ The cases mostly wait for servers and clients, so they are split into shards tha
 
 import pytest
 
-from harness.running import TESTS, bring_built
+from harness import script_sets
+from harness.process import call
+from harness.running import BUILD, ROOT, TESTS, bring_built
 
 SHARDS = 4
 
@@ -20,3 +22,17 @@ def test_apache(lab, admin, shard):
     part = f"GTEST_TOTAL_SHARDS={SHARDS} GTEST_SHARD_INDEX={shard}"
     admin.type("alone", f"MAINSTAY_HOST_OF_TESTS=1 {part} {TESTS}/component_parity --gtest_brief=1 --gtest_filter='Apache*'",
                timeout=1800)
+
+
+@pytest.mark.hosts("alone", debs=[])
+@pytest.mark.parametrize("suite", script_sets.SUITES)
+def test_generated_sequences(lab, admin, suite, pytestconfig):
+    host = lab.hosts["alone"]
+    call("mkdir", "-p", f"{host.root}{TESTS}/crm")
+    for base, parts in ((BUILD, ("tests/agent_driver", "bin/mainstay-agent-host", "lib/mainstay/agents/apache.so")),
+                        (ROOT, ("tests/component/sequences", "tests/lab/harness", "docs/reference/agents.md"))):
+        call("rsync", "--archive", "--relative", *(f"{base}/./{part}" for part in parts), host.root + TESTS)
+    script_sets.install(host, suite)
+    lab.boot_all()
+    admin.type("alone", f"python3 -B {TESTS}/tests/component/sequences/run.py {TESTS} apache --change-host --jobs 1 "
+                        f"--first {pytestconfig.option.seed or 1} --count {pytestconfig.option.sequences}", timeout=3600)

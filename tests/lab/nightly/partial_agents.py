@@ -3,7 +3,7 @@
 
 import pytest
 
-from harness import packages, script_runs
+from harness import packages, script_runs, script_sets
 from harness.narrator import Narrator
 from harness.process import call, poll
 from harness.running import built_package
@@ -65,13 +65,14 @@ class Node:
         self.settle()
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="module", params=script_sets.SUITES)
 def cluster(request, open_lab, package):
     names = sorted({name for agent in AGENTS for name in agent.packages})
     packages.fetch(names, PACKAGES)
     with open_lab(request.node, ["node1"], [package, *(built_package(f"{name}_*.deb") for name in PLUGIN_PACKAGES)]) as lab:
         lab.boot_all()
         packages.install(lab.hosts["node1"], names, PACKAGES)
+        script_sets.install(lab.hosts["node1"], request.param)
         for agent in AGENTS:
             lab.hosts["node1"].run(agent.prepare, timeout=180)
         yield Node(lab, interval=1, patience=100)
@@ -132,20 +133,33 @@ def test_mysql_role_change(node):
 
 
 def test_mysql_replica(node):
+    """Newer scripts check replication without a check level."""
+    is_newer = "OCF_CHECK_LEVEL=10" in node.type("grep -A1 'if ocf_is_ms' /usr/lib/ocf/resource.d/heartbeat/mysql").out
     source = "--no-defaults --user=mysql --datadir=/srv/source"
     node.type(f"mariadb-install-db {source} >/dev/null && systemd-run -u source mariadbd {source} --socket=/srv/source/socket "
               "--bind-address=127.0.0.1 --port=3307 --log-bin --server-id=2")
     node.until("""mysql -S /srv/source/socket -e "grant replication slave on *.* to r@localhost identified by 'r'" """)
-    node.create(MYSQL, "op monitor interval=1s role=Unpromoted OCF_CHECK_LEVEL=10 promotable notify=true target-role=Unpromoted")
+    node.create(MYSQL, f"op monitor interval=1s role=Unpromoted {'' if is_newer else 'OCF_CHECK_LEVEL=10'} "
+                       "promotable notify=true target-role=Unpromoted")
     node.type("""mysql -e "change master to master_host='127.0.0.1', master_port=3307, master_user='r', master_password='r'; """
               """start slave" """)
-    node.until(f"{SCORE} -G", expect="value=3600")
+    node.until(f"{TOOLS}/crm_attribute -N node1 -l reboot -n readable -G", expect="value=1")
     node.await_skipping()
     node.type("mysql -e 'stop slave sql_thread'")
     node.until(r"mysql -e 'show slave status\G'", expect="Slave_SQL_Running: Yes")  # The script has restarted the thread.
     node.await_skipping()
     node.type("systemctl stop source")
     node.until(f"{TOOLS}/crm_attribute -N node1 -l reboot -n readable -G", expect="value=0")
+
+
+def test_an_untested_script_runs_every_monitor(node):
+    script = "/usr/lib/ocf/resource.d/heartbeat/redis"
+    node.create(REDIS, "op monitor interval=1s")
+    node.await_skipping()
+    node.type(f"cp {script} /root/ && sed -i '2i : changed' {script}")
+    node.await_no_skipping()
+    node.type(f"cp /root/redis {script}")
+    node.await_skipping()
 
 
 def test_redis(node):
