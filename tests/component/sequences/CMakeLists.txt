@@ -5,7 +5,7 @@ target_link_libraries(agent_driver PRIVATE mainstay_executor mainstay_linux)
 set_target_properties(agent_driver PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 set(run ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_BINARY_DIR})
-add_test(NAME component_agent_sequences COMMAND ${run} --count 3)
+add_test(NAME component_agent_sequences COMMAND ${run} --count 3 --jobs 2)
 set_tests_properties(component_agent_sequences PROPERTIES LABELS component TIMEOUT 900 COST 60 SKIP_RETURN_CODE 77)
 foreach(suite bookworm trixie sid)
   add_test(NAME night_agent_sequences_${suite} COMMAND ${run} --scripts ${suite})

@@ -64,7 +64,8 @@ COMMON_VALUES = {
 
 
 def fence_agent(name, start, ordinary, values, **more):
-    return Agent(f"stonith:{name}", name, observe_power, lambda world: build_bmcs(world, start), count=100, timeout=8,
+    return Agent(f"stonith:{name}", name, observe_power, lambda world: build_bmcs(world, start), count=100,
+                 timeouts={"silent": 4, "stuck": 8},
                  ordinary=[{**LOGIN, **ordinary},
                            {**{key: value for key, value in LOGIN.items() if key != "ip"}, **ordinary, "pcmk_host_argument": "ip"}],
                  values={**COMMON_VALUES, **values}, actions={"monitor": 1, "status": 2, "off": 3, "on": 2, "reboot": 2},

@@ -37,7 +37,8 @@ class Agent:
     differences: list = field(default_factory=list)
     programs: tuple = ()
     on_host: bool = False  # it requires systemd, so it shares the host's network, processes and files
-    timeout: int = 10
+    timeout: int = 20
+    timeouts: dict = field(default_factory=dict)  # shorter ones, after a change that makes an action use most of its time
     count: int = 500  # sequences in a full run
 
     @property

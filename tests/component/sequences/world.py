@@ -95,6 +95,7 @@ class World:
         self.names = {}  # values that differ between worlds; {NAME} stands for one in parameters and changes
         self.kept = []  # what must stay open
         self._driver = None
+        self._timeout = agent.timeout
         for directory in (ATTRIBUTES, "/run/resource-agents", "/run/plugins", "/run/tools"):
             shutil.rmtree(directory, ignore_errors=True)
             os.mkdir(directory)
@@ -132,6 +133,7 @@ class World:
 
     def _change(self, name, parameters):
         """A change may fail, for example if an earlier one has removed its object."""
+        self._timeout = min(self._timeout, self.agent.timeouts.get(name, self._timeout))
         if name != "restart":
             values = {key: shlex.quote(value) for key, value in {**parameters, **self.names}.items()}
             self.shell(self.agent.changes[name].format_map(collections.defaultdict(str, values)), check=False)
@@ -147,7 +149,7 @@ class World:
         parameters = {name: value.format_map(self.names) for name, value in sequence.resources[step.resource].items()}
         print(json.dumps({"resource": f"R{step.resource}", "agent": self.agent.name, "action": "monitor" if action == "probe" else action,
                           "parameters": parameters | ({"OCF_CHECK_LEVEL": level} if level else {}), "meta": sequence.meta,
-                          "timeout_ms": self.agent.timeout * 1000, "interval_ms": 10_000 if action == "monitor" else 0,
+                          "timeout_ms": self._timeout * 1000, "interval_ms": 10_000 if action == "monitor" else 0,
                           "by_script": by_script or step.by_script}), file=self._driver.stdin, flush=True)
         answer = json.loads(self._driver.stdout.readline())
         for name, value in answer["attributes"].items():

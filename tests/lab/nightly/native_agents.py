@@ -78,6 +78,8 @@ def test_scripts_change_under_running_resources(lab, admin):
         admin.type("node1", "mainstay status --full", expect="Health: OK", reject="shell agent used")
         admin.type("node1", "mainstay check", reject="tested versions", code=None)
         admin.claim(admin.type("node1", "cat /run/apache2/apache2.pid").out == server, "the web server was not restarted")
+    # The newest portblock script fails to stop a resource that was started with an older one, because its nftables table is missing.
+    admin.type("node1", f"mainstay resource restart Site && {WAIT}")
     admin.chapter("The scripts monitor and stop what the plugins have started, and the reverse")
     for implementation, target in (("shell", "node2"), ("", "node3")):
         admin.type("node1", f"mainstay resource meta Site agent-implementation={implementation} && {WAIT}")
