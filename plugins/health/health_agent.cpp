@@ -48,12 +48,12 @@ ActionResult HealthAgent::stop(const ActionContext& context) {
 }
 
 ActionResult HealthAgent::monitor(const ActionContext& context) {
-  const bool is_started = pseudo::state_file_of(context, metric_.state_prefix).exists();
-  if (ActionResult checked = check_limits(context);
+  // Newer scripts validate the limits in each monitor, and they accept different ranges.
+  if (const ActionResult checked = check_limits(context);
       checked.code != agent::OcfExitCode::success && context.script_contains("_validate && ")) {
-    return is_started ? checked : context.refuse(checked);
+    return ActionResult::decline(checked.reason);
   }
-  if (!is_started) {
+  if (!pseudo::state_file_of(context, metric_.state_prefix).exists()) {
     return ActionResult::not_running();
   }
   const auto percent = measure();

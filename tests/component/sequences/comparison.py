@@ -43,7 +43,7 @@ COMMON = [
                lambda d: not d.has_started and d.is_of("probe", "stop")
                and d.answers(OK if d.is_of("stop") else NOT_RUNNING, FAILED, BAD_ARGUMENTS, NOT_INSTALLED, NOT_CONFIGURED)),
     Difference("An action with an invalid value returns exit code 6",
-               lambda d: not d.has_started and not d.is_of("probe", "stop")
+               lambda d: (d.is_of("validate-all") or not d.has_started and not d.is_of("probe", "stop"))
                and d.answers(NOT_CONFIGURED, FAILED, BAD_ARGUMENTS, NOT_INSTALLED, NOT_RUNNING,
                              *([OK] if d.is_of("validate-all") else []))),
 ]

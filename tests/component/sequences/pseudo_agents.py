@@ -13,7 +13,7 @@ FILE_CHANGES = {"state removed": "rm -f /run/*.state /run/ping-* /run/SysInfo-* 
 ATTRIBUTE_CHANGES = {**FILE_CHANGES, "attributes removed": "rm -f /run/attributes/*",
                      "attributes overwritten": "for file in /run/attributes/*; do [ ! -f \"$file\" ] || echo 77 >\"$file\"; done"}
 UNWRITABLE = Difference("A start fails if the state file cannot be written",
-                        lambda d: "cannot write state file" in d.reason and d.theirs == OK)
+                        lambda d: d.is_of("start") and "/run/missing/" in d.reason and (d.ours, d.theirs) == (FAILED, OK))
 CLONES = [{}, {"clone": "0", "clone-max": "2", "globally-unique": "false"}, {"clone": "1", "clone-max": "2", "globally-unique": "true"}]
 MIGRATION = {"migrate_to": 1, "migrate_from": 1}
 
@@ -61,7 +61,7 @@ rm /run/mon/ready
 """
 CRM_MON_DAEMON = """#!/bin/sh
 echo $$ >"$PIDFILE"
-printf '%s\\n' "$@" | grep -vxF -e -p -e "$PIDFILE" | sort >/run/mon/daemon-$$
+printf '%s\\n' "$@" | grep -vxF -e -p -e "$PIDFILE" | sed 's/^0*\\([0-9]\\)/\\1/' | sort >/run/mon/daemon-$$
 echo >/run/mon/ready
 sleep 600
 """
@@ -102,7 +102,9 @@ PSEUDO_AGENTS = [
            values={"host_list": ["192.168.56.99 127.0.0.1", "localhost", "172.31.0.1"], "pidfile": STATE_FILES, "name": ["uplink"],
                    "multiplier": ["100"], "failure_score": ["1", "2"], "dampen": ["0"], "timeout": ["1000ms"],
                    "attempts": ["01", "0", "x"]},
-           fixed=("timeout", "attempts"), changes={**ATTRIBUTE_CHANGES, "link removed": LINK_CHANGES["link removed"]}),
+           fixed=("timeout", "attempts"), changes={**ATTRIBUTE_CHANGES, "link removed": LINK_CHANGES["link removed"]},
+           differences=[UNWRITABLE, Difference("accepts a `multiplier` with a plus sign",
+                                               lambda d: d.parameters.get("multiplier") == "+1" and d.differs_only_in("attributes"))]),
     pseudo("ocf:pacemaker:ifspeed", "ifspeed", build=build_network, count=100, ordinary=[{"iface": "eth0"}, {"ip": "192.168.56.10"}],
            values={"iface": ["eth1", "lo", "gone0"], "ip": ["10.1.0.9", "fd00::10", "172.31.0.1"], "weight_base": ["10"],
                    "name": ["speed"]},

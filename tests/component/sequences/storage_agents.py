@@ -117,7 +117,8 @@ SYMLINK = Agent(
     leftover=lambda parameters, state, changes: [line for line in state["files"] if line.endswith(f" l {parameters['target']}")],
     differences=[
         Difference("a stop removes the link from its original directory",
-                   lambda d: d.has("directory moved") and (d.ours == FAILED if d.is_of("probe") else d.is_of("start", "stop") and d.ours == OK)),
+                   lambda d: d.has("directory moved")
+                   and (d.ours == FAILED if d.is_of("probe") else d.is_of("start", "stop") and d.ours == OK)),
         Difference("a stop succeeds and leaves that file alone", lambda d: d.is_of("stop") and d.answers(OK, NOT_INSTALLED)),
         Difference("If the link cannot be created", lambda d: d.is_of("start") and d.answers(FAILED, NOT_RUNNING)),
         Difference("also applies to a link whose target is missing", lambda d: d.has("dangling") and d.is_of("start") and d.ours == OK)])

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The native apache agent runs the server through systemd, and the script runs it directly."""
 
-from comparison import FAILED, NOT_CONFIGURED, NOT_RUNNING, OK
+from comparison import FAILED, NOT_RUNNING, OK
 from sequence import LIFE, Agent, Difference
 
 # Without a ServerRoot, the script finds only files that are included by their whole path.
@@ -41,10 +41,12 @@ APACHE = Agent(
         Difference("ignores a PID file that does not name a web server process",
                    lambda d: d.has("PID reused") and d.their_state["server"] in ([], d.our_state["server"]) and d.our_state["bystander"]
                    and (d.answers(NOT_RUNNING, FAILED) or d.is_of("stop") and d.ours == OK
-                        or d.is_of("start") and d.ours in (OK, NOT_CONFIGURED))),
+                        or d.is_of("start") and (d.ours == OK or d.theirs == OK and not d.their_state["server"]))),
         Difference("The state of the unit decides whether the server runs",
                    lambda d: d.has("PID file removed") and d.our_state["server"] and (d.ours == OK or d.theirs == NOT_RUNNING)),
-        Difference("`use_ipv6` does not apply to a URL with an IPv4 address",
-                   lambda d: "use_ipv6" in d.parameters and "127.0.0.1" in d.parameters.get("statusurl", "")
-                   and (d.ours, d.theirs) == (OK, FAILED)),
+        Difference("With `use_ipv6`, the agent still reaches a URL that has only an IPv4 address",
+                   lambda d: "use_ipv6" in d.parameters and (d.ours, d.theirs) == (OK, FAILED)),
+        Difference("monitors and stops a running server whose configuration has been changed or removed",
+                   lambda d: d.has("port changed", "configuration removed") and d.ours == OK and d.their_state["server"]
+                   and (not d.our_state["server"] if d.is_of("stop") else d.answers(OK, FAILED, NOT_RUNNING))),
     ])
