@@ -60,7 +60,9 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   }
   settings.pid_file = pid_file_of(context, settings.attribute);
   // Whether it runs, and its end, depend on none of the numbers.
-  const bool must_count = context.judges_parameters();
+  // A probe that finds it running updates the attribute, though.
+  const bool must_count =
+      context.judges_parameters() || (context.is_probe() && context.has_script());
   const auto attempts = read_number(context.parameter("attempts"));
   if (attempts && *attempts >= 1) {
     settings.attempts = static_cast<int>(*attempts);

@@ -232,6 +232,16 @@ bool has_parameters(const agent::AgentInfo& info, std::string_view names) {
   return true;
 }
 
+Result<agent::AgentInfo> describe_file(const Places& places, const std::string& file) {
+  Result<Plugin> plugin = look_at(places, {file}, false).front();
+  if (plugin && plugin->info.partial) {
+    return fail(Errc::unsupported, "plugin " + file + " only assists a script. Specify " +
+                                       name_of(plugin->info) + " instead");
+  }
+  return plugin ? Result<agent::AgentInfo>(std::move(plugin->info))
+                : within("plugin " + file, plugin.error());
+}
+
 /// The script's description is complete, so the plugin's is used only without the script.
 Result<agent::AgentInfo> describe_fence_device(const Places& places, const model::AgentName& name) {
   Result<agent::AgentInfo> script = ocf::describe_fence_agent(places.ocf, name.type);
@@ -278,13 +288,7 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
                                         bool script_only,
                                         const std::optional<std::string>& wanted) {
   if (text.find('/') != std::string::npos && !text.starts_with("stonith:")) {
-    Result<Plugin> plugin = look_at(places, {text}, false).front();
-    if (plugin && plugin->info.partial) {
-      return fail(Errc::unsupported, "plugin " + text + " only assists a script. Specify " +
-                                         name_of(plugin->info) + " instead");
-    }
-    return plugin ? Result<agent::AgentInfo>(std::move(plugin->info))
-                  : within("plugin " + text, plugin.error());
+    return describe_file(places, text);
   }
   if (text == kConnectionAgent) {
     return describe_connection_agent();
