@@ -282,6 +282,11 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
                : ActionResult::failed(describe(*there) + " is already mounted at " +
                                       settings.directory + " instead of " + settings.device);
   }
+  return mount_device(context, target);
+}
+
+ActionResult FilesystemAgent::mount_device(const ActionContext& context, Target& target) {
+  const Settings& settings = target.settings;
   const std::string type = kernel_name(settings.fstype);
   if (!type.empty() && type != "none" && !is_known_to_kernel(type)) {
     (void)process::run_program({"modprobe", type}, context.deadline() - kReserve);

@@ -46,6 +46,7 @@ class FilesystemAgent final : public agent::ResourceAgent {
 
   static std::variant<Target, agent::ActionResult> prepare(const agent::ActionContext& context);
   static agent::ActionResult find_device(const agent::ActionContext& context, Target& target);
+  static agent::ActionResult mount_device(const agent::ActionContext& context, Target& target);
   static agent::ActionResult check_filesystem(const agent::ActionContext& context,
                                               const Target& target);
   static agent::ActionResult look_deeper(const agent::ActionContext& context, const Target& target);

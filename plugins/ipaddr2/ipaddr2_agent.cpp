@@ -117,10 +117,10 @@ agent::StartRecord record_of(const ActionContext& context) {
 }
 
 /// An address that was added before an upgrade of the script or of mainstay stays where it is.
-std::variant<network::Choice, std::string> choose_by_script(const ActionContext& context,
-                                                            netlink::Netlink& netlink,
-                                                            network::WantedAddress wanted,
-                                                            const network::Surroundings& around) {
+std::variant<network::Choice, std::string> choose_by_script(
+    const ActionContext& context, netlink::Netlink& netlink,
+    const network::WantedAddress& configured, const network::Surroundings& around) {
+  network::WantedAddress wanted = configured;
   wanted.route_rule = network::route_rule_of(context);
   auto current = network::choose_interface(wanted, around);
   const auto has_address = [&](const auto& choice) {
@@ -138,6 +138,18 @@ std::variant<network::Choice, std::string> choose_by_script(const ActionContext&
     }
   }
   return current;
+}
+
+/// As in the script, the start continues without the label.
+void add_selection_label(const ActionContext& context, netlink::Netlink& netlink,
+                         const Settings& settings) {
+  if (!settings.ip || !settings.selection_label) {
+    return;
+  }
+  if (const Status set = netlink.set_selection_label(*settings.ip, *settings.selection_label, true);
+      !set) {
+    context.log(LogSeverity::warning, set.error().context);
+  }
 }
 
 /// What to do about it depends on whose machine that is.
@@ -404,11 +416,7 @@ ActionResult Ipaddr2Agent::add(const ActionContext& context, Target& target) {
   }
   context.log(LogSeverity::info, "Adding address " + address.ip.text() + "/" +
                                      std::to_string(address.prefix) + " to " + target.link->name);
-  if (const auto label = target.settings.selection_label) {
-    if (const Status set = target.netlink->set_selection_label(address.ip, *label, true); !set) {
-      context.log(LogSeverity::warning, set.error().context);
-    }
-  }
+  add_selection_label(context, *target.netlink, target.settings);
   if (auto added = target.netlink->add_address(address);
       !added && added.error().code != std::errc::file_exists) {
     return failed(what, added.error());

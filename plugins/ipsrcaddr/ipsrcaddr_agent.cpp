@@ -172,7 +172,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     return result_of(
         context.script_contains("dev $INTERFACE proto static")
             ? target.netlink->set_source(*target.subject, std::nullopt, RTPROT_STATIC)
-            : target.netlink->set_source(*target.subject, **primary, target.subject->protocol));
+            : target.netlink->set_source(*target.subject, *primary, target.subject->protocol));
   }
 
   ActionResult monitor(const ActionContext& context) override {
@@ -297,8 +297,13 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       return ActionResult::failed(
           why != nullptr ? *why : "cannot find the interface of the source address");
     }
+    find_network(*routes, target);
+    return std::nullopt;
+  }
+
+  static void find_network(const std::vector<Route>& routes, Target& target) {
     const Settings& settings = target.settings;
-    for (const Route& route : *routes) {
+    for (const Route& route : routes) {
       const bool connected = route.link == target.link && route.scope == RT_SCOPE_LINK &&
                              (!settings.protocol || route.protocol == *settings.protocol);
       if (connected && netlink::share_prefix(route.destination, settings.address, route.prefix)) {
@@ -308,7 +313,6 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
         network.metric = route.metric != 0 ? route.metric : network.metric;
       }
     }
-    return std::nullopt;
   }
 
   /// With a destination of its own the subject is a route that prefers our address already.
