@@ -98,7 +98,7 @@ def main():
     parser.add_argument("plugins", nargs="*", help=f"default: all of {', '.join(AGENTS)}")
     parser.add_argument("--scripts", default="", help="a Debian suite, or the root directory of scripts (default: the installed ones)")
     parser.add_argument("--first", type=int, default=1, help="the first seed")
-    parser.add_argument("--count", type=int, help="sequences for each agent (default: 500, or 100 for a slow agent)")
+    parser.add_argument("--count", type=int, help="sequences for each agent (default: 500, or at least 100 for a slow agent)")
     parser.add_argument("--jobs", type=int, default=2 * os.cpu_count())
     parser.add_argument("--change-host", action="store_true", help="also run the agents that change this host; requires --jobs 1")
     parser.add_argument("--verbose", action="store_true", help="count the intended differences")

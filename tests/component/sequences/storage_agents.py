@@ -69,7 +69,7 @@ def mount_left(parameters, state, changes):
 
 DISK = {"device": "/run/disk", "directory": "/run/mnt", "fstype": "ext4"}
 FILESYSTEM = Agent(
-    "ocf:heartbeat:Filesystem", "filesystem", observe_mounts, build_disks, count=100, timeout=10,
+    "ocf:heartbeat:Filesystem", "filesystem", observe_mounts, build_disks, count=200, timeout=10,
     programs=("fuser", "mkfs.ext4", "modprobe"),
     actions={**LIFE, "monitor@10": 1, "monitor@20": 1},
     ordinary=[DISK, DISK, {**DISK, "device": "-L {label}"}, {**DISK, "directory": "/run/top/link/mnt", "options": "noatime"},
