@@ -41,7 +41,7 @@ void index_nodes(Assignment& work) {
   std::set<std::string_view, LessIgnoringCase> names;
   std::vector<int> order;
   for (int node = 0; node < work.node_count(); ++node) {
-    const std::string& name = own_value(work, node, "#uname");
+    const std::string_view name = own_value(work, node, "#uname");
     work.nameless.extend(node + 1, name.empty());
     work.has_unique_names = work.has_unique_names && (name.empty() || names.insert(name).second);
     order.push_back(node);
