@@ -68,6 +68,7 @@ std::vector<Row> table() {
        "diag (succeeds) on on (fails)"},
       {"action=off", library_agent(), {{"action", "off"}}, "off (succeeds) on on (fails)"},
       {"action=reboot", library_agent(), {{"action", "reboot"}}, "off on on on status"},
+      {"action=Status", library_agent(), {{"action", "Status"}}, "off on on on status"},
       {"action=off and pcmk_reboot_action",
        library_agent(),
        {{"action", "off"}, {"pcmk_reboot_action", "diag"}},
