@@ -213,7 +213,7 @@ fi
 %postun
 if [ "$1" = 0 ]; then
   # As what resources were started is kept where they run on.
-  rm -f /run/mainstay/mainstayd.lock /run/mainstay/restart-record
+  rm -f /run/mainstay/mainstayd.lock /run/mainstay/restart-record /run/mainstay/plugin-inventory
   rmdir /run/mainstay/actions /run/mainstay/started /run/mainstay/processes /run/mainstay 2>/dev/null || :
   rm -rf /run/mainstay-gate
 fi
