@@ -8,5 +8,7 @@ mainstay_library(remote SOURCES remote_controller.cpp remote_role.cpp request_re
 mainstay_library(remote_tls SOURCES tls_link.cpp listener.cpp DEPENDS mainstay_remote_key mainstay_ipc OpenSSL::SSL Boost::headers)
 
 mainstay_program(mainstay-remote-link DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay SOURCES link_main.cpp DEPENDS mainstay_remote_tls)
+# Boost 1.74 leaves a pointer of a closed socket uninitialized, and GCC 15 reports that a move copies it.
+target_compile_options(mainstay-remote-link PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-uninitialized>)
 mainstay_program(mainstay-remoted DESTINATION ${CMAKE_INSTALL_SBINDIR} SOURCES remoted_main.cpp
   DEPENDS mainstay_remote mainstay_remote_tls mainstay_daemon)
