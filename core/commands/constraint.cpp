@@ -139,9 +139,10 @@ Result<CommandResult> replace_constraint(const Snapshot& at, const CommandArgs& 
     return usage_error("'constraint replace' requires a constraint ID and its new definition");
   }
   CommandArgs definition{{args.begin() + (is_ticket ? 3 : 2), args.end()}, {}, request.force};
-  const Command& command = is_ticket
-                               ? command_at({"constraint", args[1], args[2]})
-                               : choose_verb(command_at({"constraint", args[1]}), definition.args);
+  const Strings path =
+      is_ticket ? Strings{"constraint", args[1], args[2]} : Strings{"constraint", args[1]};
+  const Command& command =
+      is_ticket ? command_at(path) : choose_verb(command_at(path), definition.args);
   const auto create = [&](const cib::Document& without) -> Result<CibChange> {
     auto result = command.run.pure({.cib = without, .now = at.now}, definition);
     if (!result) {
