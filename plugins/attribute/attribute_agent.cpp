@@ -57,7 +57,7 @@ constexpr agent::Description kDescription{
         "Rules can use the attribute to depend on the location of the resource.",
     .parameters = kParameters,
     .actions = kActions,
-    .capabilities = "CAP_DAC_OVERRIDE",  // Pacemaker's sockets belong to the user hacluster.,
+    .capabilities = "CAP_DAC_OVERRIDE",  // Pacemaker's sockets belong to the user hacluster.
     .tested_scripts = "2.1.5=f49cf5c9cf64 3.0.0/3.0.3=ecea9c9adb31",
     .script_defaults = "state name",
 };

@@ -150,7 +150,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     if (auto complaint = find_subject(context, target)) {
       return *complaint;
     }
-    // Somebody may have replaced the default route, but not the route of the network.
+    // The default route may have been replaced while the network's route still has the address.
     const bool has_subject = source_of(target) == Source::ours;
     const bool has_network = target.settings.is_default && target.network &&
                              target.network->source == target.settings.address;

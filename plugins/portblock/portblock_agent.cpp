@@ -63,8 +63,7 @@ constexpr agent::Description kDescription{
     .shortdesc = "Temporary firewall rule for ports",
     .longdesc =
         "Blocks or unblocks TCP or UDP ports with iptables or nftables. Clients of a blocked port "
-        "retry "
-        "instead of being refused while its service moves.",
+        "retry instead of being refused while its service moves.",
     .parameters = kParameters,
     .actions = kActions,
     // iptables-legacy uses a raw socket and runs modprobe.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The rules that keep a plugin from reading parameters otherwise than its script does. Pure.
+// The rules that make a plugin interpret its parameters as its script does. Pure.
 #pragma once
 
 #include <map>
