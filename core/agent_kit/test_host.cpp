@@ -90,7 +90,9 @@ class TestHost::Reactor {
     for (std::size_t i = 0; i < steps.size(); ++i) {
       longest = std::max(longest, steps[i].timeout);
       running_[++last_id_] = &answers[i];
-      if (const Status sent = process_->send(frame_of(last_id_, agent_, steps[i])); !sent) {
+      if (const Status sent =
+              process_->send(executor::encode(frame_of(last_id_, agent_, steps[i])));
+          !sent) {
         answers[i].fault = sent.error().context;
         running_.erase(last_id_);
       }

@@ -60,8 +60,7 @@ Result<HostProcess> HostProcess::start(os::Processes& processes, os::HelperReque
   return HostProcess(std::move(state));
 }
 
-Status HostProcess::send(const Frame& frame) {
-  const Result<std::string> bytes = encode(frame);
+Status HostProcess::send(const Result<std::string>& bytes) {
   if (!bytes) {
     return bytes.error();
   }

@@ -25,8 +25,9 @@ class HostProcess {
   static Result<HostProcess> start(os::Processes& processes, os::HelperRequest request,
                                    Listener listener);
 
-  /// unavailable: the host does not read just now.
-  Status send(const Frame& frame);
+  /// Takes an encoded frame, and returns its error if it has one. unavailable: the host does not
+  /// read just now.
+  Status send(const Result<std::string>& bytes);
   /// on_gone follows, with this fault instead of how it ended.
   void kill(const std::string& fault);
 

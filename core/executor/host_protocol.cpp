@@ -5,6 +5,7 @@
 // costs.
 #include "core/executor/host_protocol.h"
 
+#include <concepts>
 #include <utility>
 
 #include "core/base/binary_codec.h"
@@ -42,8 +43,17 @@ void optional_text(Codec& codec, std::optional<std::string>& value) {
   }
 }
 
-template <class Codec>
-void fields(Codec& codec, RunFrame& frame) {
+/// The fields of a RunFrame without copies of them, because every monitor sends one.
+struct RunView {
+  std::uint64_t id;
+  const std::string &resource, &standard, &provider, &type, &action;
+  const model::Values &parameters, &meta;
+  Duration timeout, interval;
+};
+
+template <class Codec, class Run>
+requires std::same_as<Run, RunFrame> || std::same_as<Run, const RunView>
+void fields(Codec& codec, Run& frame) {
   codec(frame.id, frame.resource, frame.standard, frame.provider, frame.type, frame.action,
         frame.parameters, frame.meta, frame.timeout, frame.interval);
 }
@@ -115,21 +125,44 @@ void fields(Codec& codec, ReportFrame& frame) {
       "invalid report");
 }
 
-}  // namespace
-
-Result<std::string> encode(const Frame& frame) {
+template <class Write>
+Result<std::string> encoded(std::size_t kind, Write write) {
   std::string bytes;
   bytes.reserve(kUsualFrame);
   BinaryWriter<std::uint64_t> out(bytes);
-  out.as<std::uint8_t>(frame.index());
-  // Writing changes no field.
-  std::visit([&out](auto& each) { fields(out, each); }, const_cast<Frame&>(frame));
+  out.as<std::uint8_t>(kind);
+  write(out);
   if (bytes.size() > kMaxFrame) {
     return fail(Errc::limit_exceeded, "a frame of " + std::to_string(bytes.size()) +
                                           " bytes exceeds the limit of " +
                                           std::to_string(kMaxFrame) + " bytes per packet");
   }
   return bytes;
+}
+
+}  // namespace
+
+Result<std::string> encode(const Frame& frame) {
+  return encoded(frame.index(), [&frame](auto& out) {
+    // Writing changes no field.
+    std::visit([&out](auto& each) { fields(out, each); }, const_cast<Frame&>(frame));
+  });
+}
+
+Result<std::string> encode_run(std::uint64_t id, const model::ActionRequest& request) {
+  static_assert(std::same_as<std::variant_alternative_t<0, Frame>, RunFrame>);
+  const model::AgentName& agent = request.agent;
+  const RunView run{id,
+                    request.resource,
+                    agent.standard,
+                    agent.provider,
+                    agent.type,
+                    request.action,
+                    request.parameters,
+                    request.meta,
+                    request.timeout,
+                    request.interval};
+  return encoded(0, [&run](auto& out) { fields(out, run); });
 }
 
 Result<Frame> decode(std::string_view bytes) {

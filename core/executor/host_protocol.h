@@ -77,6 +77,8 @@ struct EndedFrame {
   bool exhausted = false;      ///< the plugin leaks: the host wants to be replaced when it is idle
   std::string reason;
   std::optional<model::ParameterKinds> kinds = {};  ///< with what is done once, if the agent tells
+  /// A signal has terminated the action's script, so its children may still act. Never sent.
+  bool was_killed = false;
   bool operator==(const EndedFrame&) const = default;
 };
 
@@ -118,6 +120,8 @@ using Frame = std::variant<RunFrame, ReadyFrame, SpawnedFrame, EndedFrame, Unwat
 
 /// limit_exceeded if it does not fit into a packet.
 Result<std::string> encode(const Frame& frame);
+/// The same for the RunFrame of a request.
+Result<std::string> encode_run(std::uint64_t id, const model::ActionRequest& request);
 /// invalid_input names what is wrong.
 Result<Frame> decode(std::string_view bytes);
 

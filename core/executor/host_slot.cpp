@@ -27,22 +27,6 @@ Duration backoff(int crashes) {
   return std::min(kLongestBackoff, kFirstBackoff * (1 << std::min(crashes - 2, 10)));
 }
 
-Frame frame_of(std::uint64_t id, const model::ActionRequest& request) {
-  Frame made;
-  RunFrame& frame = made.emplace<RunFrame>();
-  frame.id = id;
-  frame.resource = request.resource;
-  frame.standard = request.agent.standard;
-  frame.provider = request.agent.provider;
-  frame.type = request.agent.type;
-  frame.action = request.action;
-  frame.parameters = {request.parameters.begin(), request.parameters.end()};
-  frame.meta = {request.meta.begin(), request.meta.end()};
-  frame.timeout = request.timeout;
-  frame.interval = request.interval;
-  return made;
-}
-
 std::string seconds(Duration time) {
   std::string text = std::to_string(time.count() / 1000);
   if (time.count() % 1000 != 0) {
@@ -108,7 +92,7 @@ void HostSlot::interrupt(const JobPtr& job) {
   for (const auto& [id, running] : running_) {
     if (running == job && process_) {
       job->interrupted = true;
-      (void)process_->send(CancelFrame{id});  // If it is lost, the action runs to its end.
+      (void)process_->send(encode(CancelFrame{id}));  // If it is lost, the action runs to its end.
     }
   }
 }
@@ -116,7 +100,7 @@ void HostSlot::interrupt(const JobPtr& job) {
 void HostSlot::unwatch(const std::string& resource) {
   // A host that does not read will have it watched a little longer; hints are cheap.
   if (process_ && ready_) {
-    (void)process_->send(UnwatchFrame{resource});
+    (void)process_->send(encode(UnwatchFrame{resource}));
   }
 }
 
@@ -199,7 +183,7 @@ void HostSlot::pump_at(TimePoint when) {
 /// False: the host does not take it now. A job that can never be sent is finished from the reactor.
 bool HostSlot::feed(const JobPtr& job) {
   const std::uint64_t id = next_id_++;
-  const Status sent = process_->send(frame_of(id, job->request));
+  const Status sent = process_->send(encode_run(id, job->request));
   if (!sent && sent.error().code == make_error_code(Errc::unavailable)) {
     pump_at(system_.loop.steady() + kFullSocketPause);
     return false;

@@ -16,21 +16,26 @@ constexpr std::size_t kShortestSecret = 4;
 
 }  // namespace
 
-ActionLog::ActionLog(const RunFrame& action, agent::LogSeverity kept)
-    : resource_(action.resource), action_(action.action), secrets_(action.secrets), kept_(kept) {
-  for (const auto& [name, value] : action.parameters) {
+ActionLog::ActionLog(const agent::AgentCall& call, std::vector<std::string> secrets,
+                     agent::LogSeverity kept)
+    : call_(call), secrets_(std::move(secrets)), kept_(kept) {}
+
+std::vector<std::string_view> ActionLog::longest_secrets_first() const {
+  std::vector<std::string_view> secrets(secrets_.begin(), secrets_.end());
+  for (const auto& [name, value] : call_.parameters) {
     if (value.size() >= kShortestSecret && holds_secret(name, value)) {
-      secrets_.push_back(value);
+      secrets.emplace_back(value);
     }
   }
-  std::erase(secrets_, "");
+  std::erase(secrets, "");
   // One secret may contain another.
-  std::ranges::sort(secrets_, std::greater(), &std::string::size);
+  std::ranges::sort(secrets, std::greater(), &std::string_view::size);
+  return secrets;
 }
 
 std::string ActionLog::without_secrets(std::string text) const {
   const std::string_view stars = kHiddenSecret;
-  for (const std::string& secret : secrets_) {
+  for (const std::string_view secret : longest_secrets_first()) {
     for (std::size_t at = text.find(secret); at < kMaxLine;
          at = text.find(secret, at + stars.size())) {
       text.replace(at, secret.size(), stars);
@@ -44,7 +49,7 @@ agent::LogSink ActionLog::sink() {
   return [this](agent::LogSeverity severity, const std::string& text) {
     std::string line = without_secrets(text);
     log(static_cast<LogLevel>(severity), "agent_output", line,
-        {{"resource", resource_}, {"action", action_}});
+        {{"resource", call_.resource}, {"action", call_.action}});
     if (severity <= kept_ && !line.empty()) {
       const std::lock_guard lock(mutex_);
       if (lines_.size() == kMaxReportLines) {

@@ -4,6 +4,7 @@
 
 #include <mutex>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/agent/agent_call.h"
@@ -14,8 +15,10 @@ namespace mainstay::executor::host {
 /// Threading: any.
 class ActionLog {
  public:
-  /// Lines of the severity `kept` or a higher one are kept.
-  ActionLog(const RunFrame& action, agent::LogSeverity kept);
+  /// `call` must outlive this. `secrets` are hidden in addition to its secret parameters. Lines of
+  /// the severity `kept` or a higher one are kept.
+  ActionLog(const agent::AgentCall& call, std::vector<std::string> secrets,
+            agent::LogSeverity kept);
 
   /// Valid as long as this object.
   agent::LogSink sink();
@@ -25,8 +28,10 @@ class ActionLog {
   std::string without_secrets(std::string text) const;
 
  private:
-  std::string resource_;
-  std::string action_;
+  /// Computed for each line, because most actions print nothing.
+  std::vector<std::string_view> longest_secrets_first() const;
+
+  const agent::AgentCall& call_;
   std::vector<std::string> secrets_;
   agent::LogSeverity kept_;
   std::mutex mutex_;

@@ -107,9 +107,10 @@ NativeRunner::NativeRunner(PluginLibrary library, InstalledScript& script,
 
 executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionLink& link) {
   const std::uint64_t id = frame.id;
-  ActionLog output(frame, agent::LogSeverity::warning);
-  const agent::LogSink log = output.sink();
+  std::vector<std::string> secrets = std::move(frame.secrets);
   agent::AgentCall call = call_of(std::move(frame), state_directory_);
+  ActionLog output(call, std::move(secrets), agent::LogSeverity::warning);
+  const agent::LogSink log = output.sink();
   call.is_cancelled = link.is_cancelled;
   call.on_progress = [&](const std::string& text) {
     link.report(model::AgentReport::Kind::progress, {output.without_secrets(text)});
@@ -171,9 +172,10 @@ ShellRunner::ShellRunner(ocf::Installation installation, std::string state_direc
 
 executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLink& link) {
   const std::uint64_t id = frame.id;
-  ActionLog output(frame, agent::LogSeverity::info);
-  const agent::LogSink log = output.sink();
+  std::vector<std::string> secrets = std::move(frame.secrets);
   agent::AgentCall call = call_of(std::move(frame), state_directory_);
+  ActionLog output(call, std::move(secrets), agent::LogSeverity::info);
+  const agent::LogSink log = output.sink();
   Description description;
   if (call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {
     description = description_of(ocf::script_path(installation_, call.provider, call.type), [&] {
@@ -210,9 +212,7 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
   if (outcome.timed_out) {
     answer.ending = executor::Ending::timed_out;
   }
-  if (outcome.was_killed) {
-    link.on_killed();
-  }
+  answer.was_killed = outcome.was_killed;
   if (description) {
     answer.kinds = parameter_kinds(*description);
   }

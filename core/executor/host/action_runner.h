@@ -9,6 +9,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "core/agent/agent_call.h"
@@ -28,8 +29,6 @@ struct ActionLink {
   std::function<void(int)> on_group;
   std::function<void(model::AgentReport::Kind, std::vector<std::string>)> report;
   std::function<bool()> is_cancelled;
-  /// A signal has terminated the action's script, so its children may still act.
-  std::function<void()> on_killed = [] {};
 };
 
 /// Threading: run() is called from many threads, but never concurrently for one resource.
@@ -61,7 +60,7 @@ class NativeRunner final : public ActionRunner {
   std::string state_directory_;
   agent::AttributeSink attributes_;
   std::mutex mutex_;
-  std::map<std::string, std::shared_ptr<agent::PluginInstance>> instances_;
+  std::unordered_map<std::string, std::shared_ptr<agent::PluginInstance>> instances_;
   Watches watches_;  // ends before the library does
 };
 

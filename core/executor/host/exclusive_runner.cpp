@@ -122,12 +122,9 @@ executor::EndedFrame ExclusiveRunner::run_recorded(executor::RunFrame&& frame,
       return failure_of(frame, recorded->error());
     }
   }
-  bool is_interrupted = false;
-  ActionLink own = link;
-  own.on_killed = [&is_interrupted] { is_interrupted = true; };
   const auto late = std::chrono::steady_clock::now() + frame.timeout - kPluginReserve;
   const MarkedThread marked(mark, std::ref(record));
-  executor::EndedFrame answer = runner_.run(std::move(frame), own);
+  executor::EndedFrame answer = runner_.run(std::move(frame), link);
   if (!recorded) {
     if (recurs && answer.ending == executor::Ending::done) {
       const std::lock_guard lock(mutex_);
@@ -136,7 +133,7 @@ executor::EndedFrame ExclusiveRunner::run_recorded(executor::RunFrame&& frame,
     return answer;
   }
   const ActionRecordFile file(directory_, resource);
-  if (is_interrupted || answer.ending == executor::Ending::timed_out ||
+  if (answer.was_killed || answer.ending == executor::Ending::timed_out ||
       (agents_ == Agents::plugin && answer.exit_code == model::kOcfErrGeneric &&
        std::chrono::steady_clock::now() >= late)) {
     // The next action may run in another agent host, and must not kill this one.

@@ -7,8 +7,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <csignal>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -68,6 +70,10 @@ int high_descriptor() {
   ::getrlimit(RLIMIT_NOFILE, &limit);
   return static_cast<int>(limit.rlim_cur / 4 * 3);
 }
+
+/// The check for a leak is a system call, and a native monitor makes only a few. The remaining
+/// quarter of the descriptors lasts for many more monitors than these.
+constexpr unsigned kMonitorsPerCheck = 8;
 
 /// The lowest free number is taken first: that one is in use when somebody leaks descriptors.
 bool has_few_descriptors_left(int high) {
@@ -160,7 +166,7 @@ class Workers {
       }
     };
     const ActionLink link{
-        .on_group = on_group,
+        .on_group = std::ref(on_group),
         .report =
             [this, id = frame.id](model::AgentReport::Kind kind, std::vector<std::string> lines) {
               send_frame(socket_, executor::ReportFrame{id, kind, std::move(lines)});
@@ -170,8 +176,9 @@ class Workers {
               const std::lock_guard lock(mutex_);
               return cancelled_.contains(id);
             }};
+    const bool is_due = frame.interval == Duration{0} || ++monitors_ % kMonitorsPerCheck == 0;
     executor::EndedFrame answer = runner_.run(std::move(frame), link);
-    answer.exhausted = has_few_descriptors_left(high_descriptor_);
+    answer.exhausted = is_due && has_few_descriptors_left(high_descriptor_);
     return answer;
   }
 
@@ -188,6 +195,7 @@ class Workers {
   const UniqueFd& socket_;
   ActionRunner& runner_;
   const int high_descriptor_ = high_descriptor();
+  std::atomic<unsigned> monitors_ = 0;
   std::mutex mutex_;
   std::size_t idle_ = 1;
   std::size_t threads_ = 1;

@@ -8,6 +8,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <unordered_map>
 
 #include "core/agent/agent_call.h"
 #include "core/executor/host/watch_loop.h"
@@ -49,7 +50,7 @@ class Watches {
   Tell tell_;
   WatchLoop loop_;
   std::mutex mutex_;
-  std::map<std::string, std::shared_ptr<Entry>> entries_;
+  std::unordered_map<std::string, std::shared_ptr<Entry>> entries_;
 };
 
 }  // namespace mainstay::executor::host

@@ -31,6 +31,18 @@ TEST(HostProtocol, ShortensALongReason) {
   EXPECT_EQ(std::get<EndedFrame>(*decode(*bytes)).reason.size(), kMaxReason);
 }
 
+TEST(HostProtocol, EncodesARequestAsItsRunFrame) {
+  const mainstay::model::ActionRequest request{
+      .resource = "VIP:1",
+      .agent = {"ocf", "heartbeat", "IPaddr2"},
+      .action = "monitor",
+      .parameters = {{"ip", "10.0.0.1"}, {"label", "\xff\x01 ü"}},
+      .meta = {{"clone-max", "2"}},
+      .timeout = Duration(20'000),
+      .interval = Duration(10'000)};
+  EXPECT_EQ(*encode_run(7, request), *encode(sample()));
+}
+
 TEST(HostProtocol, BringsBackWhatWasEncoded) {
   const std::vector<Frame> frames = {
       sample(),
