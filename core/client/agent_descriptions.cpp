@@ -113,9 +113,19 @@ Strings AgentDescriptions::untested_scripts(const Strings& agents) const {
   return notices;
 }
 
+Strings AgentDescriptions::catalog_command(const model::AgentName& name) const {
+  return {program_, "--agent", name.text(), "--catalog"};
+}
+
+void AgentDescriptions::look_ahead(const model::AgentName& name) {
+  catalogs_[name] = std::async(catalog_of, catalog_command(name)).share();
+}
+
 Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
                                                   const Options& parameters, bool script) const {
-  const auto catalog = catalog_of({program_, "--agent", name.text(), "--catalog"});
+  const auto ahead = catalogs_.find(name);
+  const auto catalog =
+      ahead != catalogs_.end() ? ahead->second.get() : catalog_of(catalog_command(name));
   if (!catalog) {
     return catalog.error();
   }

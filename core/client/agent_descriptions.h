@@ -2,12 +2,15 @@
 // The installed agents and their metadata, from mainstay-agent-host.
 #pragma once
 
+#include <future>
+#include <map>
 #include <string>
 #include <vector>
 
 #include "core/agent/agent_info.h"
 #include "core/base/result.h"
 #include "core/base/words.h"
+#include "core/executor/catalog.h"
 #include "core/model/agent_name.h"
 
 namespace mainstay::cli {
@@ -31,14 +34,18 @@ class AgentDescriptions {
   /// The file of the plugin that the cluster would use with these parameters; empty: the script.
   Result<std::string> plugin_for(const model::AgentName& name, const Options& parameters,
                                  bool script) const;
+  /// Begins the lookup of plugin_for() in the background, while the caller reads the metadata.
+  void look_ahead(const model::AgentName& name);
   /// A name without class and provider is looked for among the known ones: ocf:heartbeat, then
   /// ocf:pacemaker, then any.
   Result<model::AgentName> complete(const std::string& name) const;
 
  private:
   Result<agent::AgentInfo> metadata(const model::AgentName& name, const Strings& options) const;
+  Strings catalog_command(const model::AgentName& name) const;
 
   std::string program_;
+  std::map<model::AgentName, std::shared_future<Result<executor::Catalog>>> catalogs_;
 };
 
 }  // namespace mainstay::cli

@@ -29,9 +29,12 @@ struct Invocation : CommandArgs {
     access.may_begin_file = may_begin_cib_file;
     return access;
   }
-  AgentDescriptions agents() const {
-    return AgentDescriptions(libexec_program("mainstay-agent-host"));
+  AgentDescriptions& agents() const {
+    return agents_ ? *agents_ : agents_.emplace(libexec_program("mainstay-agent-host"));
   }
+
+ private:
+  mutable std::optional<AgentDescriptions> agents_;
 };
 
 /// Runs a program that prints its own output and errors. Returns kDone or kFailed.
