@@ -174,6 +174,9 @@ const std::vector<Case> kServed = {
 /// What the script finds fault with: it knows neither Define nor IncludeOptional, follows a
 /// redirect to a certificate that it does not trust, and looks for the expression in one page only.
 const std::vector<Case> kServedAlone = {
+    {"StalePidFileWithAReusedPid",
+     {},
+     after("mkdir -p /run/apache2; echo 1 > /run/apache2/apache2.pid")},
     {"RedirectToHttps",
      {},
      after("echo 'Redirect / https://localhost/' > /etc/apache2/conf-enabled/https.conf")},

@@ -225,6 +225,18 @@ TEST(Ipaddr2OnTheKernel, AnnouncesToTheNeighbour) {
       << learnt;
 }
 
+TEST(Ipaddr2OnTheKernel, RepeatedStartRemovesTheAddressOfTheEarlierStart) {
+  const json steps = tell_natively(
+      kIpaddr2, {"",
+                 with({}),
+                 {"probe", "start", "!ip route add 192.168.56.0/25 dev eth1", "start", "stop"}});
+  ASSERT_EQ(steps.size(), 4U);
+  EXPECT_EQ(steps[2]["code"], 0);
+  EXPECT_NE(steps[2]["state"], steps[1]["state"]);
+  EXPECT_EQ(steps[3]["code"], 0);
+  EXPECT_EQ(steps[3]["state"], steps[0]["state"]);
+}
+
 TEST(Ipaddr2OnTheKernel, RemovesTheAddressAfterItsInterfaceCanNoLongerBeFound) {
   const std::string rename = "!ip link set eth0 down && ip link set eth0 name lan";
   for (const auto& [parameters, change] : std::vector<std::pair<Parameters, std::string>>{

@@ -225,25 +225,7 @@ bool has_filesystem(const std::string& fstype) {
 }
 
 void build_attribute_tools() {
-  std::ofstream("/run/set-attribute") << R"sh(#!/bin/sh
-name=master-$OCF_RESOURCE_INSTANCE
-while [ $# -gt 0 ]; do
-  case $1 in
-    -n) name=$2; shift ;;
-    -v | -B | -U) value=$2; shift ;;
-    -d) shift ;;
-    -D) deleted=yes ;;
-    -Q) query=yes ;;
-  esac
-  shift
-done
-if [ -n "$query" ]; then
-  [ -f "/run/attributes/$name" ] || exit 105
-  exec printf 'name="%s" host="node1" value="%s"\n' "$name" "$(cat "/run/attributes/$name")"
-fi
-if [ -n "$deleted" ]; then rm -f "/run/attributes/$name"; else echo "$value" >"/run/attributes/$name"; fi
-)sh";
-  shell("chmod 755 /run/set-attribute");
+  std::filesystem::copy_file(ATTRIBUTE_TOOL, "/run/set-attribute");
   replace_cluster_tool("attrd_updater", "/run/set-attribute");
   replace_cluster_tool("crm_attribute", "/run/set-attribute");
 }

@@ -78,5 +78,17 @@ TEST(Symlink, RemovesTheLinkAfterTheNameOfItsDirectoryLeadsElsewhere) {
   EXPECT_EQ(steps[2]["code"], 0);
 }
 
+TEST(Symlink, RepeatedStartRemovesTheLinkOfTheEarlierStart) {
+  const auto steps = tell_natively(
+      kSymlink,
+      {.name = "",
+       .parameters = {{"link", "/run/current/link"}},
+       .story = {"!mkdir /run/t && ln -s s /run/current", "start", "!ln -sfn t /run/current",
+                 "start", "stop", "!test ! -L /run/s/link && test ! -L /run/t/link"}});
+  ASSERT_EQ(steps.size(), 3U);
+  EXPECT_EQ(steps[1]["code"], 0);
+  EXPECT_EQ(steps[2]["code"], 0);
+}
+
 }  // namespace
 }  // namespace mainstay::parity

@@ -20,25 +20,7 @@ ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin", "PCMK_logfacility": "none", "PYTHON
                **{name: value for name, value in os.environ.items() if name.endswith("SAN_OPTIONS")}}
 ATTRIBUTES = pathlib.Path("/run/attributes")
 # There is no cluster, so each node attribute is a file.
-ATTRIBUTE_TOOL = """#!/bin/sh
-name=master-$OCF_RESOURCE_INSTANCE
-while [ $# -gt 0 ]; do
-  case $1 in
-    -n) name=$2; shift ;;
-    -v | -B | -U) value=$2; shift ;;
-    -d) shift ;;
-    -D) deleted=yes ;;
-    -Q) query=yes ;;
-  esac
-  shift
-done
-[ -n "$name" ] || exit 64
-if [ -n "$query" ]; then
-  [ -f "/run/attributes/$name" ] || exit 105
-  exec printf 'name="%s" host="node1" value="%s"\\n' "$name" "$(cat "/run/attributes/$name")"
-fi
-if [ -n "$deleted" ]; then rm -f "/run/attributes/$name"; else echo "$value" >"/run/attributes/$name"; fi
-"""
+ATTRIBUTE_TOOL = (pathlib.Path(__file__).parents[1] / "parity/attribute-tool").read_text(encoding="utf-8")
 
 
 def mount(source, target, fstype="", flags=0):
