@@ -101,6 +101,8 @@ IPADDR2 = Agent(
     differences=[
         Difference("The agent checks the link with every version of the script",
                    lambda d: "check_link_status" not in d.script and "down" in d.reason and d.theirs == OK),
+        Difference("The script's check has no effect on an interface that has an alternative name",
+                   lambda d: "altname" in d.script and "down" in d.reason and d.theirs == OK and d.differs_only_in()),
         Difference("A probe fails if the address is on a link that is down",
                    lambda d: d.is_of("probe") and "is down" in d.reason and d.ours == FAILED),
         Difference("a probe fails and a stop still removes the address",
