@@ -5,6 +5,7 @@
 #include <linux/fs.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -29,6 +30,18 @@ struct alignas(kBlock) Block {
 bool is_block_device(const std::string& path) {
   struct stat status {};
   return ::stat(path.c_str(), &status) == 0 && S_ISBLK(status.st_mode);
+}
+
+std::optional<std::string> node_of(dev_t device) {
+  std::error_code unknown;
+  const auto in_sysfs = std::filesystem::read_symlink(
+      "/sys/dev/block/" + std::to_string(major(device)) + ":" + std::to_string(minor(device)),
+      unknown);
+  const std::string node = "/dev/" + in_sysfs.filename().string();
+  struct stat status {};
+  const bool is_same =
+      ::stat(node.c_str(), &status) == 0 && S_ISBLK(status.st_mode) && status.st_rdev == device;
+  return is_same ? std::optional(node) : std::nullopt;
 }
 
 Status read_device(const std::string& device) {

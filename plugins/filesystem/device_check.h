@@ -2,6 +2,9 @@
 // The deeper monitors: does the device answer, can the filesystem be written?
 #pragma once
 
+#include <sys/types.h>
+
+#include <optional>
 #include <string>
 
 #include "core/base/result.h"
@@ -16,5 +19,9 @@ Status read_device(const std::string& device);
 Status write_status_file(const std::string& file, const std::string& text, bool on_block_device);
 /// Forgets what is cached of the device. Nothing happens where that fails.
 void flush_buffers(const std::string& device);
+
+/// The kernel's own file for a block device, which stays valid if a link such as
+/// /dev/disk/by-label/data moves. Nothing if the number is not that of a block device in /dev.
+std::optional<std::string> node_of(dev_t device);
 
 }  // namespace mainstay::filesystem

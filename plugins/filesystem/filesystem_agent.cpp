@@ -500,13 +500,15 @@ ActionResult FilesystemAgent::stop(const ActionContext& context) {
   return ActionResult::ok();
 }
 
-ActionResult FilesystemAgent::look_deeper(const ActionContext& context, const Target& target) {
+ActionResult FilesystemAgent::look_deeper(const ActionContext& context, const Target& target,
+                                          dev_t mounted) {
   const bool on_device = target.on_device;
   switch (context.check_level()) {
     case 0:
       return ActionResult::ok();
     case 10: {
-      const auto read = on_device ? read_device(target.device) : Status(Done{});
+      const auto read =
+          on_device ? read_device(node_of(mounted).value_or(target.device)) : Status(Done{});
       return read ? ActionResult::ok() : ActionResult::failed(read.error().context);
     }
     case 20: {
@@ -529,7 +531,7 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
   if (const auto& known = target.known; context.action() == "monitor" && known && known->is_own &&
                                         known->target == target.mount_point &&
                                         !target.settings.is_remote() && known->is_on_top()) {
-    return look_deeper(context, target);
+    return look_deeper(context, target, known->device);
   }
   const auto mounts = list_mounts();
   if (!mounts) {
@@ -556,7 +558,8 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
   if (top != own && !is_named(target, *mounts, *top)) {
     return ActionResult::failed(describe(*top) + " is mounted on top of the resource's filesystem");
   }
-  return context.action() == "status" ? ActionResult::ok() : look_deeper(context, target);
+  return context.action() == "status" ? ActionResult::ok()
+                                      : look_deeper(context, target, own->device);
 }
 
 ActionResult FilesystemAgent::validate_all(const ActionContext& context) {

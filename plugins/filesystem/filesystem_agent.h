@@ -49,7 +49,8 @@ class FilesystemAgent final : public agent::ResourceAgent {
   static agent::ActionResult mount_device(const agent::ActionContext& context, Target& target);
   static agent::ActionResult check_filesystem(const agent::ActionContext& context,
                                               const Target& target);
-  static agent::ActionResult look_deeper(const agent::ActionContext& context, const Target& target);
+  static agent::ActionResult look_deeper(const agent::ActionContext& context, const Target& target,
+                                         dev_t mounted);
   static bool is_named(const Target& target, const std::vector<Mount>& mounts, const Mount& mount);
   static bool is_own(const Target& target, const std::vector<Mount>& mounts, const Mount& mount);
   static const Mount* find_own(const Target& target, const std::vector<Mount>& mounts);

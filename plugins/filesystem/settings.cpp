@@ -170,21 +170,24 @@ std::optional<std::chrono::seconds> read_seconds(std::string_view text) {
 
 std::optional<ActionResult> read_signalling(const ActionContext& context, Settings& settings) {
   const auto complain = [&](std::string_view name, const char* why) {
-    return ActionResult::misconfigured(std::string(name) + " [" +
-                                       std::string(context.parameter(name)) + "] " + why);
+    std::string text = std::string(name) + " [" + std::string(context.parameter(name)) + "] " + why;
+    return context.has_script() ? ActionResult::decline(std::move(text))
+                                : ActionResult::misconfigured(std::move(text));
   };
+  // The script passes the values to kill(1) and sleep(1), which accept more forms.
+  const bool must_understand = context.judges_parameters() || context.has_script();
   for (const auto& [name, signals] : {std::pair("term_signals", &settings.term_signals),
                                       std::pair("kill_signals", &settings.kill_signals)}) {
     if (auto read = read_signals(context.parameter(name))) {
       *signals = std::move(*read);
-    } else if (context.judges_parameters()) {
+    } else if (must_understand) {
       return complain(name, "contains an invalid signal");
     }
   }
   if (const auto delay = read_seconds(context.parameter("signal_delay"))) {
     settings.signal_delay = *delay;
-  } else if (context.judges_parameters()) {
-    return complain("signal_delay", "is not a valid number of seconds");
+  } else if (must_understand) {
+    return complain("signal_delay", "is not a whole number of seconds");
   }
   return std::nullopt;
 }

@@ -40,7 +40,7 @@ class Divergence:
 
 COMMON = [
     Difference("a probe reports \"not running\" and a stop succeeds",
-               lambda d: not d.has_started and d.is_of("probe", "stop")
+               lambda d: not d.has_started and d.is_of("probe", "monitor", "stop")
                and d.answers(OK if d.is_of("stop") else NOT_RUNNING, FAILED, BAD_ARGUMENTS, NOT_INSTALLED, NOT_CONFIGURED)),
     Difference("An action with an invalid value returns exit code 6",
                lambda d: (d.is_of("validate-all") or not d.has_started and not d.is_of("probe", "stop"))
@@ -81,11 +81,11 @@ def compare(agent, sequence, ours, theirs, script):
         divergence = Divergence(step.action.partition("@")[0], sequence.resources[step.resource], sequence.resources, changes,
                                 our["code"], their["code"], our["reason"], their["reason"], our["state"], their["state"],
                                 step.resource in started, script)
-        reason = next((each.reason for each in agent.differences + COMMON if each.applies(divergence)), None)
-        if reason is None:
+        difference = next((each for each in agent.differences + COMMON if each.applies(divergence)), None)
+        if difference is None:
             return reasons, describe(index, our, their)
-        reasons.append(reason)
-        if our["state"] != their["state"] or step.action == "stop":
+        reasons.append(difference.reason)
+        if our["state"] != their["state"] or step.action == "stop" or difference.is_final:
             break  # The worlds differ from here on. After a failed stop, the node is fenced.
     return reasons, None
 

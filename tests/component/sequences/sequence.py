@@ -17,6 +17,7 @@ class Difference:
     """An intended difference. `reason` is a part of its sentence in docs/reference/agents.md."""
     reason: str
     applies: Callable
+    is_final: bool = False  # the two sides disagree about what runs, so the later steps are not compared
 
 
 @dataclass

@@ -95,6 +95,8 @@ FILESYSTEM = Agent(
         Difference("If another device is mounted on the mount point",
                    lambda d: d.has("stacked", "other device")
                    and ("instead of" in d.reason or "on top of" in d.reason or d.is_of("stop") and d.ours == OK)),
+        Difference("A probe also accepts an unknown mount whose filesystem has the UUID",
+                   lambda d: d.has("other device") and not d.has_started and d.is_of("probe", "monitor") and d.ours == OK, is_final=True),
         Difference("A device given as `UUID=` or `LABEL=`",
                    lambda d: d.parameters["device"].startswith("LABEL=") and "LABEL=" in d.their_reason),
         Difference("After a lazy unmount",
