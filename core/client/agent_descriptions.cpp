@@ -2,6 +2,7 @@
 #include "core/client/agent_descriptions.h"
 
 #include <algorithm>
+#include <optional>
 #include <sstream>
 
 #include "core/base/format.h"
@@ -37,12 +38,59 @@ std::string agent_suggestion(const std::string& type, const Strings& agents) {
   return nearest.empty() || nearest == type ? "" : ". Did you mean '" + nearest + "'?";
 }
 
-Result<executor::Catalog> catalog_of(const Strings& command) {
-  const auto ended = run_captured(command);
+Result<executor::Catalog> catalog_of(const Result<ProcessResult>& ended) {
   return ended ? executor::parse_catalog(ended->output) : ended.error();
 }
 
 }  // namespace
+
+class AgentDescriptions::Started {
+ public:
+  explicit Started(Process process) : process_(std::move(process)) {}
+  ~Started() { result(); }
+  Started(const Started&) = delete;
+  Started& operator=(const Started&) = delete;
+
+  const ProcessResult& result() { return result_ ? *result_ : result_.emplace(process_.wait()); }
+
+ private:
+  Process process_;
+  std::optional<ProcessResult> result_;
+};
+
+Strings AgentDescriptions::describe_command(const model::AgentName& name,
+                                            const Options* parameters) const {
+  Strings command = {program_, "--describe", name.text()};
+  if (parameters != nullptr && name.standard == "ocf") {
+    Strings names;
+    for (const auto& [parameter, value] : *parameters) {
+      names.push_back(parameter);
+    }
+    command.push_back("--parameters=" + join(names, ","));
+  }
+  return command;
+}
+
+Strings AgentDescriptions::catalog_command(const model::AgentName& name) const {
+  return {program_, "--agent", name.text(), "--catalog"};
+}
+
+void AgentDescriptions::look_ahead(const model::AgentName& name, const Options& parameters) {
+  const auto start = [this](const Strings& command) {
+    if (auto process = Process::start({.arguments = command})) {
+      started_[command] = std::make_shared<Started>(std::move(*process));
+    }
+  };
+  start(describe_command(name, &parameters));
+  if (name.standard == "ocf") {  // Only these are validated by default.
+    start(catalog_command(name));
+  }
+}
+
+Result<ProcessResult> AgentDescriptions::run(const Strings& command) const {
+  const auto found = started_.find(command);
+  return found == started_.end() ? run_captured(command) : found->second->result();
+}
 
 Result<std::vector<std::string>> AgentDescriptions::list(std::string_view wanted) const {
   auto ended = run_captured({program_, "--list"});
@@ -67,14 +115,12 @@ Result<std::vector<std::string>> AgentDescriptions::list(std::string_view wanted
 }
 
 Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& name) const {
-  return metadata(name, {});
+  return metadata(name, nullptr);
 }
 
 Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& name,
-                                                     const Strings& options) const {
-  Strings command = {program_, "--describe", name.text()};
-  command.insert(command.end(), options.begin(), options.end());
-  auto ended = run_captured(command);
+                                                     const Options* parameters) const {
+  auto ended = run(describe_command(name, parameters));
   if (!ended) {
     return within(blame(name), ended.error());
   }
@@ -93,17 +139,12 @@ Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& nam
 
 Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& name,
                                                      const Options& parameters) const {
-  Strings names;
-  for (const auto& [parameter, value] : parameters) {
-    names.push_back(parameter);
-  }
-  return name.standard == "ocf" ? metadata(name, {"--parameters=" + join(names, ",")})
-                                : describe(name);
+  return name.standard == "ocf" ? metadata(name, &parameters) : describe(name);
 }
 
 Strings AgentDescriptions::untested_scripts(const Strings& agents) const {
   Strings notices;
-  const executor::Catalog catalog = catalog_of({program_, "--catalog"}).value_or({});
+  const executor::Catalog catalog = catalog_of(run({program_, "--catalog"})).value_or({});
   for (const executor::NativeAgent& plugin : catalog.agents) {
     const model::AgentName name{plugin.standard, plugin.provider, plugin.type};
     if (!plugin.script_notice.empty() && std::ranges::count(agents, name.text()) > 0) {
@@ -113,19 +154,9 @@ Strings AgentDescriptions::untested_scripts(const Strings& agents) const {
   return notices;
 }
 
-Strings AgentDescriptions::catalog_command(const model::AgentName& name) const {
-  return {program_, "--agent", name.text(), "--catalog"};
-}
-
-void AgentDescriptions::look_ahead(const model::AgentName& name) {
-  catalogs_[name] = std::async(catalog_of, catalog_command(name)).share();
-}
-
 Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
                                                   const Options& parameters, bool script) const {
-  const auto ahead = catalogs_.find(name);
-  const auto catalog =
-      ahead != catalogs_.end() ? ahead->second.get() : catalog_of(catalog_command(name));
+  const auto catalog = catalog_of(run(catalog_command(name)));
   if (!catalog) {
     return catalog.error();
   }

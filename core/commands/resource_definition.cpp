@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay resource create` and `update`, which query the agent; `status` and `latency`.
 
-#include <future>
 #include <string_view>
 #include <utility>
 
@@ -95,15 +94,10 @@ int create_resource(const Invocation& invocation) {
     print_notice("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent +
                  "')");
   }
-  // Each of these lookups runs a program, so they run at the same time.
-  if (name->standard == "ocf") {
-    invocation.agents().look_ahead(*name);
-  }
-  auto activation = std::async([&] {
-    return invocation.cib().is_file() ? Strings{} : unit_activation_warnings(snapshot->cib, *name);
-  });
+  invocation.agents().look_ahead(*name, arguments->parameters);
+  const Strings warnings =
+      invocation.cib().is_file() ? Strings{} : unit_activation_warnings(snapshot->cib, *name);
   const auto info = described(invocation, *name, arguments->parameters);
-  const Strings warnings = activation.get();
   if (!info) {
     return print_error(info.error());
   }
