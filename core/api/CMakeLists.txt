@@ -3,7 +3,7 @@ mainstay_library(api_transport
   SOURCES transport/connections.cpp transport/host_request.cpp transport/invitation.cpp transport/known_hosts.cpp
           transport/tokens.cpp
   DEPENDS mainstay_base)
-target_link_libraries(mainstay_api_transport PRIVATE PkgConfig::nettle)
+target_link_libraries(mainstay_api_transport PRIVATE mainstay_hashes)
 
 if(MAINSTAY_DEMO)
   return()

@@ -14,3 +14,9 @@ target_include_directories(mainstay_base SYSTEM PRIVATE $<TARGET_PROPERTY:CLI11:
 # Alone, as packages of another kind have another directory.
 set_source_files_properties(libexec.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS MAINSTAY_LIBEXEC_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/mainstay")
+
+# Nettle has MD5 also in FIPS mode. This is a library of its own, so that only the programs that use it require Nettle.
+pkg_check_modules(nettle REQUIRED IMPORTED_TARGET GLOBAL nettle)
+mainstay_may_be_carried(PkgConfig::nettle libnettle.a)
+mainstay_library(hashes SOURCES hashes.cpp)
+target_link_libraries(mainstay_hashes PRIVATE PkgConfig::nettle)

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib/digest.h"
 
-#include <nettle/base16.h>
-#include <nettle/md5.h>
-
 #include <array>
 #include <cstdint>
 
+#include "core/base/hashes.h"
 #include "core/base/xml_escape.h"
 
 namespace mainstay::cib {
@@ -31,14 +29,7 @@ void add_parameter(std::string& text, std::string_view name, std::string_view va
 }  // namespace
 
 std::string md5_hex(std::string_view text) {
-  md5_ctx context{};
-  md5_init(&context);
-  md5_update(&context, text.size(), reinterpret_cast<const std::uint8_t*>(text.data()));  // NOLINT
-  std::array<std::uint8_t, MD5_DIGEST_SIZE> bytes{};
-  md5_digest(&context, bytes.size(), bytes.data());
-  std::string result(BASE16_ENCODE_LENGTH(bytes.size()), '\0');
-  base16_encode_update(result.data(), bytes.size(), bytes.data());
-  return result;
+  return hexadecimal(md5(text));
 }
 
 std::string parameters_digest(const Pairs& parameters, Duration interval, Duration timeout) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/remote_key/remote_key.h"
 
-#include <nettle/hmac.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -9,6 +8,7 @@
 #include <vector>
 
 #include "core/base/format.h"
+#include "core/base/hashes.h"
 #include "core/base/number.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
@@ -19,18 +19,7 @@ namespace {
 constexpr std::string_view kMagic = "mainstay-node-key";
 constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::size_t kMaxFile = 1UL << 20U;
-constexpr std::size_t kKeySize = SHA256_DIGEST_SIZE;
-
-std::string hmac(std::string_view key, std::string_view text) {
-  const std::vector<std::uint8_t> key_bytes(key.begin(), key.end());
-  const std::vector<std::uint8_t> text_bytes(text.begin(), text.end());
-  std::vector<std::uint8_t> digest(kKeySize);
-  hmac_sha256_ctx context{};
-  hmac_sha256_set_key(&context, key_bytes.size(), key_bytes.data());
-  hmac_sha256_update(&context, text_bytes.size(), text_bytes.data());
-  hmac_sha256_digest(&context, digest.size(), digest.data());
-  return {digest.begin(), digest.end()};
-}
+constexpr std::size_t kKeySize = 32;
 
 /// Ends at the first pair that is not hexadecimal.
 std::string from_hex(std::string_view hex) {
@@ -54,7 +43,7 @@ const char* configured_path() {
 
 /// RFC 5869 with one block of output. The salt is kMagic, and the info is the node's name.
 Key derive(const Key& parent, const std::string& node) {
-  return {node, hmac(hmac(kMagic, parent.bytes), node + '\x01')};
+  return {node, hmac_sha256(hmac_sha256(kMagic, parent.bytes), node + '\x01')};
 }
 
 Result<Key> key_of(const Key& available, const std::string& node) {
@@ -71,11 +60,7 @@ Result<Key> key_of(const Key& available, const std::string& node) {
 }
 
 std::string file_text(const Key& key) {
-  std::string hex;
-  for (const char byte : key.bytes) {
-    hex += formatted("{:02x}", static_cast<unsigned>(static_cast<std::uint8_t>(byte)));
-  }
-  return formatted("{} 1 {} {}\n", kMagic, key.node, hex);
+  return formatted("{} 1 {} {}\n", kMagic, key.node, hexadecimal(key.bytes));
 }
 
 Result<Key> read(const std::string& path) {

@@ -28,6 +28,7 @@ namespace {
 constexpr std::size_t kMaxPem = 64UL * 1024;
 constexpr long kSecondsOfLife = 10L * 365 * 24 * 3600;  // browsers alone look at it
 
+using Name = std::unique_ptr<X509_NAME, Freed<&X509_NAME_free>>;
 using Extension = std::unique_ptr<X509_EXTENSION, Freed<&X509_EXTENSION_free>>;
 
 std::string own_name() {
@@ -44,11 +45,12 @@ Certificate make_certificate(EVP_PKEY* key) {
   ASN1_INTEGER_set_uint64(X509_get_serialNumber(made.get()), serial);
   X509_gmtime_adj(X509_getm_notBefore(made.get()), -24L * 3600);
   X509_gmtime_adj(X509_getm_notAfter(made.get()), kSecondsOfLife);
-  X509_NAME* const subject = X509_get_subject_name(made.get());
-  X509_NAME_add_entry_by_txt(subject, "CN", MBSTRING_UTF8,
+  const Name subject(X509_NAME_new());
+  X509_NAME_add_entry_by_txt(subject.get(), "CN", MBSTRING_UTF8,
                              reinterpret_cast<const unsigned char*>(name.c_str()),  // NOLINT: bytes
                              -1, -1, 0);
-  X509_set_issuer_name(made.get(), subject);
+  X509_set_subject_name(made.get(), subject.get());
+  X509_set_issuer_name(made.get(), subject.get());
   const Extension names(
       X509V3_EXT_conf_nid(nullptr, nullptr, NID_subject_alt_name, ("DNS:" + name).c_str()));
   if (names) {

@@ -6,7 +6,7 @@ mainstay_library(agent_host
           action_record.cpp exclusive_runner.cpp process_mark.cpp bundle_containers.cpp connection_agent.cpp replica_runtime.cpp
           digest.cpp fence_plugin.cpp installed_script.cpp inventory_cache.cpp script_code.cpp script_rules.cpp
   DEPENDS mainstay_base mainstay_http mainstay_model mainstay_agent mainstay_ocf_compat mainstay_executor mainstay_remote_key)
-target_link_libraries(mainstay_agent_host PRIVATE PkgConfig::capng PkgConfig::nettle Boost::headers ${CMAKE_DL_LIBS} Threads::Threads)
+target_link_libraries(mainstay_agent_host PRIVATE PkgConfig::capng mainstay_hashes Boost::headers ${CMAKE_DL_LIBS} Threads::Threads)
 mainstay_program(mainstay-agent-host DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay
   SOURCES main.cpp DEPENDS mainstay_agent_host)
 # Alone, as packages of another kind have another folder: only this is compiled again for them.
