@@ -23,6 +23,7 @@
 #include "core/client/invocation.h"
 #include "core/client/temporary_directory.h"
 #include "core/commands/groups.h"
+#include "core/hosts/cluster_hosts.h"
 #include "core/hosts/remote_hosts.h"
 #include "core/report/config/verify.h"
 
@@ -281,6 +282,10 @@ int verify(const Invocation& invocation) {
     for (const std::string& warning : unit_activation_warnings(snapshot->cib)) {
       report::add_warning(verdict, "systemd", warning);
     }
+    // These do not change the exit code, because corosync accepts the file.
+    Strings notices;
+    (void)corosync_conf::ConfSection::parse(corosync_conf_here().value_or(""), &notices);
+    std::ranges::for_each(notices, [](const std::string& line) { print_warning(line); });
   }
   for (const std::string& line : verdict.lines) {
     print_notice(line);

@@ -22,11 +22,7 @@ using corosync_conf::OptionGroup;
 using corosync_conf::QuorumDevice;
 
 std::string totem_value(const ConfSection& conf, const std::string& name) {
-  std::string value;
-  for (const ConfSection* totem : conf.sections("totem")) {
-    value = totem->value_of(name);
-  }
-  return value;
+  return conf.at("totem").value_of(name);
 }
 
 std::string transport_of(const ConfSection& conf) {
@@ -126,10 +122,7 @@ std::string corosync_text(const ConfSection& conf) {
 }
 
 std::string quorum_text(const ConfSection& conf) {
-  Options options;
-  for (const ConfSection* quorum : conf.sections("quorum")) {
-    options = quorum->settings();
-  }
+  Options options = conf.at("quorum").settings();
   options.erase("provider");
   const QuorumDevice device = quorum_device(conf);
   Options shown = device.generic;

@@ -117,20 +117,13 @@ void put_device(ConfSection& section, const QuorumDevice& device) {
 }  // namespace
 
 QuorumDevice quorum_device(const ConfSection& conf) {
-  QuorumDevice device;
-  for (const ConfSection* quorum : conf.sections("quorum")) {
-    for (const ConfSection* section : quorum->sections("device")) {
-      device.generic = section->settings();
-      device.model = section->value_of("model");
-      device.generic.erase("model");
-      for (const ConfSection* net : section->sections(device.model)) {
-        device.of_model = net->settings();
-      }
-      for (const ConfSection* heuristics : section->sections("heuristics")) {
-        device.heuristics = heuristics->settings();
-      }
-    }
-  }
+  const ConfSection& section = conf.at("quorum").at("device");
+  const std::string model = section.value_of("model");
+  QuorumDevice device{.model = model,
+                      .generic = section.settings(),
+                      .of_model = section.at(model).settings(),
+                      .heuristics = section.at("heuristics").settings()};
+  device.generic.erase("model");
   return device;
 }
 

@@ -72,8 +72,7 @@ template <class Conf>
 Conf* interface_of(Conf& conf, int link) {
   for (auto* totem : conf.sections("totem")) {
     for (auto* each : totem->sections("interface")) {
-      const std::string number = each->value_of("linknumber");
-      if ((number.empty() ? "0" : number) == std::to_string(link)) {
+      if (each->link_number() == link) {
         return each;
       }
     }
@@ -89,10 +88,7 @@ Result<int> link_number(const std::string& word) {
 }
 
 Status check_links(const ConfSection& conf) {
-  std::string transport;
-  for (const ConfSection* totem : conf.sections("totem")) {
-    transport = totem->value_of("transport");
-  }
+  const std::string transport = conf.at("totem").value_of("transport");
   return transport.empty() || transport == "knet"
              ? Status(Done{})
              : fail(Errc::unsupported, "Cluster is using " + transport +

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/corosync_conf/conf_profile.h"
 
-#include "core/base/number.h"
+#include "core/corosync_conf/corosync_conf_line.h"
 
 namespace mainstay::corosync_conf {
 namespace {
 
 unsigned number_of(const ConfSection& totem, const char* name, unsigned otherwise) {
-  return leading_number<unsigned>(totem.value_of(name)).value_or(otherwise);
+  return parse_conf_number(totem.value_of(name)).value_or(otherwise);
 }
 
 }  // namespace

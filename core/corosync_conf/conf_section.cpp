@@ -12,10 +12,6 @@ namespace {
 
 constexpr std::size_t kMaxPath = 254;  // "totem.interface.bindnetaddr"
 
-std::string path_below(const std::string& above, std::string_view name) {
-  return formatted("{}{}{}", above, above.empty() ? "" : ".", name);
-}
-
 /// `above`: the path of the open section.
 Status check_line(const ConfLine& line, const std::string& above) {
   if (line.kind == ConfLine::Kind::closes && above.empty()) {
@@ -26,7 +22,7 @@ Status check_line(const ConfLine& line, const std::string& above) {
                 "the key, including the names of its sections, is longer than 254 characters");
   }
   if (line.kind == ConfLine::Kind::sets && above == "nodelist.node" && line.name == "nodeid" &&
-      !parse_node_id(line.value)) {
+      !parse_conf_number(line.value)) {
     return fail(Errc::invalid_input,
                 formatted("nodeid '{}' is not an integer from 1 to 4294967295", line.value));
   }
@@ -35,7 +31,7 @@ Status check_line(const ConfLine& line, const std::string& above) {
 
 }  // namespace
 
-Result<ConfSection> ConfSection::parse(std::string_view text) {
+Result<ConfSection> ConfSection::parse(std::string_view text, Strings* notices) {
   if (text.size() > kMaxCorosyncConf) {
     return fail(Errc::limit_exceeded, "corosync.conf is larger than the limit of 1 MiB");
   }
@@ -53,8 +49,10 @@ Result<ConfSection> ConfSection::parse(std::string_view text) {
       open.pop_back();
       continue;
     }
-    Entry& entry = section->entries_.emplace_back(
-        Entry{.line = line, .name = std::string(read->name), .value = std::string(read->value)});
+    Entry& entry = section->entries_.emplace_back(Entry{.line = line,
+                                                        .name = std::string(read->name),
+                                                        .value = std::string(read->value),
+                                                        .number = number});
     if (read->kind == ConfLine::Kind::opens) {
       entry.inner.emplace_back().depth_ = open.size();
       open.emplace_back(&entry.inner.front(), path_below(path, read->name));
@@ -64,7 +62,13 @@ Result<ConfSection> ConfSection::parse(std::string_view text) {
     return fail(Errc::invalid_input,
                 formatted("corosync.conf: section '{}' is not closed", open.back().second));
   }
+  Strings unread;
+  root.normalize("", notices != nullptr ? *notices : unread);
   return root;
+}
+
+int ConfSection::link_number() const {
+  return static_cast<int>(parse_conf_number(value_of("linknumber")).value_or(0));
 }
 
 void ConfSection::visit(const Visitor& visitor, const std::string& path) const {
@@ -148,6 +152,12 @@ std::vector<ConfSection*> ConfSection::sections(std::string_view name) {
     }
   }
   return found;
+}
+
+const ConfSection& ConfSection::at(std::string_view name) const {
+  static const ConfSection kEmpty;
+  const auto known = sections(name);
+  return known.empty() ? kEmpty : *known.back();
 }
 
 ConfSection& ConfSection::section(const std::string& name) {

@@ -15,9 +15,15 @@ namespace mainstay::corosync_conf {
 
 class ConfSection {
  public:
-  /// The whole file. Errors: what corosync would refuse, with its line.
-  static Result<ConfSection> parse(std::string_view text);
+  /// The whole file. corosync reads a repeated section as a continuation of the first, so those in
+  /// totem, quorum and nodelist are merged: each occurs once, and an interface once for each link.
+  /// `notices` receives a sentence for each line that corosync reads differently than it appears.
+  /// Errors: what corosync would refuse, with its line.
+  static Result<ConfSection> parse(std::string_view text, Strings* notices = nullptr);
   std::string text() const;
+
+  /// For an interface. The obsolete key ringnumber has no effect.
+  int link_number() const;
 
   using Visitor = std::function<void(const std::string& path, const ConfSection& section)>;
   /// This section and all inside, in the file's order, with paths such as "nodelist.node".
@@ -31,6 +37,8 @@ class ConfSection {
 
   std::vector<const ConfSection*> sections(std::string_view name) const;
   std::vector<ConfSection*> sections(std::string_view name);
+  /// The last one of that name, or an empty one.
+  const ConfSection& at(std::string_view name) const;
   /// The last one of that name, or a new one.
   ConfSection& section(const std::string& name);
   ConfSection& add_section(const std::string& name);
@@ -44,7 +52,14 @@ class ConfSection {
     std::string name{};
     std::string value{};
     std::vector<ConfSection> inner{};
+    std::size_t number = 0;  ///< of the line; 0 if it was added
   };
+
+  // conf_merge.cpp
+  void normalize(const std::string& path, Strings& notices);
+  void expand_dotted_names(const std::string& path, Strings& notices);
+  void merge_repeated(const std::string& path, Strings& notices);
+  void append(ConfSection&& later, const std::string& path);
 
   std::string indent() const { return std::string().append(depth_ * 4, ' '); }
   /// The text before each line feed, for a file that was edited on Windows.

@@ -2,6 +2,7 @@
 #include "core/corosync_conf/corosync_conf_line.h"
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 
 namespace mainstay::corosync_conf {
 namespace {
@@ -36,6 +37,14 @@ Result<ConfLine> opening(std::string_view name, std::string_view behind) {
 }
 
 }  // namespace
+
+std::optional<std::uint32_t> parse_conf_number(std::string_view text) {
+  return parse_number<std::uint32_t>(text.substr(text.starts_with('+') ? 1 : 0));
+}
+
+std::string path_below(const std::string& above, std::string_view name) {
+  return formatted("{}{}{}", above, above.empty() ? "" : ".", name);
+}
 
 Result<ConfLine> read_conf_line(std::string_view line) {
   if (line.size() > kMaxLine) {

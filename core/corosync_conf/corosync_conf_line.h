@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "core/base/result.h"
@@ -20,6 +21,10 @@ struct ConfLine {
 /// Errors: what corosync refuses.
 Result<ConfLine> read_conf_line(std::string_view line);
 
-std::optional<std::uint32_t> parse_node_id(std::string_view text);
+/// A value as corosync reads a number: decimal, with an optional '+'.
+std::optional<std::uint32_t> parse_conf_number(std::string_view text);
+
+/// "totem.token" for the path of a section and a name in it.
+std::string path_below(const std::string& above, std::string_view name);
 
 }  // namespace mainstay::corosync_conf

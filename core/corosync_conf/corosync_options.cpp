@@ -12,8 +12,8 @@
 namespace mainstay::corosync_conf {
 namespace {
 
-constexpr std::array<std::string_view, 4> kTransport = {"ip_version", "knet_pmtud_interval",
-                                                        "link_mode", "netmtu"};
+constexpr std::array<std::string_view, 6> kTransport = {
+    "ip_dscp", "ip_version", "knet_mtu", "knet_pmtud_interval", "link_mode", "netmtu"};
 constexpr std::array<std::string_view, 3> kCompression = {"level", "model", "threshold"};
 constexpr std::array<std::string_view, 3> kCrypto = {"cipher", "hash", "model"};
 constexpr std::array<std::string_view, 18> kTotem = {"block_unlisted_ips",
@@ -141,6 +141,7 @@ bool need_a_start(const std::string& keyword, const Strings& args) {
   return keyword == "quorum" || (keyword == "transport" &&
                                  std::any_of(args.begin(), args.end(), [](const std::string& word) {
                                    return word.starts_with("ip_version=") ||
+                                          word.starts_with("ip_dscp=") ||
                                           word.starts_with("netmtu=");
                                  }));
 }

@@ -33,6 +33,10 @@ constexpr IntegerRange kTotemTimeoutRange{.min = 30};
 
 /// Options that are not listed take a non-negative integer.
 constexpr auto kValueRules = std::to_array<ValueRule>({
+    {"transport", "ip_dscp",
+     "cs0 cs1 cs2 cs3 cs4 cs5 cs6 cs7 af11 af12 af13 af21 af22 af23 af31 af32 af33 af41 af42 af43 "
+     "ef",
+     IntegerRange{0, 63}},
     {"transport", "ip_version", "ipv4 ipv6 ipv4-6 ipv6-4"},
     {"transport", "link_mode", "active passive rr"},
     {"compression", "model", "none zlib lz4 lz4hc lzo2 lzma bzip2 zstd"},

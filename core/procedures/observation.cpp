@@ -7,11 +7,11 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/number.h"
 #include "core/cib/duration.h"
 #include "core/cib/value_kind.h"
 #include "core/client/change_wait.h"
 #include "core/client/progress_line.h"
+#include "core/corosync_conf/corosync_conf_line.h"
 #include "core/hosts/confirmation.h"
 #include "core/procedures/host_inspection.h"
 #include "core/scheduler/read/reader.h"
@@ -24,7 +24,9 @@ using corosync_conf::ConfSection;
 constexpr Duration kWatchTick{500};
 
 std::uint32_t conf_number(const ConfSection& section, const char* name, std::uint32_t usual) {
-  return leading_number<std::uint32_t>(section.value_of(name)).value_or(usual);
+  // auto_tie_breaker_node can be a list, of which the first counts here.
+  const std::string value = section.value_of(name);
+  return corosync_conf::parse_conf_number(value.substr(0, value.find(' '))).value_or(usual);
 }
 
 /// The daemon reports the members, and corosync.conf has the rules of votequorum(5).

@@ -13,6 +13,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/corosync_conf/conf_nodes.h"
+#include "core/corosync_conf/corosync_conf_line.h"
 #include "core/operations/cluster_checks.h"
 #include "core/operations/host_checks.h"
 #include "core/procedures/host_inspection.h"
@@ -56,7 +57,8 @@ void add_configured_links(CheckScope& scope, corosync_conf::ConfSection conf) {
     Options options = corosync_conf::link_options(conf, number);
     operations::CorosyncLink link{number, kFirstCorosyncPort + number,
                                   corosync_conf::addresses_at(conf, number)};
-    link.port = leading_number<int>(options["mcastport"]).value_or(link.port);
+    link.port = static_cast<int>(
+        corosync_conf::parse_conf_number(options["mcastport"]).value_or(link.port));
     if (options["transport"] == "sctp") {
       scope.unprobed = "A link uses SCTP";
     }

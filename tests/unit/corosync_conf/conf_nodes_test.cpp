@@ -30,6 +30,22 @@ Result<std::string> without_nodes(const std::string& text, const Strings& names)
   return changed(text, [&](ConfSection& conf) { return remove_nodes(conf, names); });
 }
 
+TEST(ConfSections, MergeAsCorosyncDoesAndReportIt) {
+  Strings notices;
+  const auto conf = ConfSection::parse(
+      "totem {\n interface {\n ringnumber: 0\n mcastport: 5405\n knet_link_priority: 3\n }\n"
+      " interface {\n ringnumber: 1\n mcastport: 5407\n }\n}\n",
+      &notices);
+  ASSERT_TRUE(conf);
+  EXPECT_EQ(link_options(*conf, 0), (Options{{"link_priority", "3"}, {"mcastport", "5407"}}));
+  EXPECT_EQ(link_options(*conf, 1), Options{});
+  EXPECT_EQ(notices,
+            (Strings{"corosync.conf line 7: corosync merges this section totem.interface with that "
+                     "of line 2, and the later values apply. Combine the sections",
+                     "corosync.conf line 8: corosync 3 ignores ringnumber, so this interface "
+                     "configures link 0. Use linknumber"}));
+}
+
 TEST(ConfNodes, TakesInANodeAndLetsItGoAgain) {
   const std::string two = *render_corosync_conf(two_nodes());
   const auto three = with_node(two, "node3", {"172.16.0.3"});
