@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/crm_tools/answer.h"
 
+#include <algorithm>
 #include <cstdlib>
 
 #include <pugixml.hpp>
@@ -59,6 +60,13 @@ void Run::print(std::string_view text) {
   }
 }
 
+void Run::print_document(const char* element, const std::string& text) {
+  if (as_xml() && !text.empty()) {
+    xml_.add_cdata(element, text);
+  }
+  print(text);
+}
+
 void Run::output_list(const char* list, const char* item, const Strings& args) {
   if (as_xml()) {
     xml_.open("list", {{"name", list}, {"count", std::to_string(args.size())}});
@@ -94,26 +102,30 @@ int Run::end(int code) {
 }
 
 std::optional<int> Run::parse(int argc, char** argv) {
-  // Clients read these two to know what they may expect.
-  const std::string_view first = argc > 1 ? argv[1] : "";  // NOLINT(*-pointer-arithmetic)
-  if (first == "-$" || first == "--version") {
-    print_to(stdout, "Pacemaker {}\n", pacemaker_version().release);
-    return kOk;
-  }
-  if (first == "-!" || first == "--extended-version") {
-    print_to(stdout, "Pacemaker {} (Build: mainstay): {}\n", pacemaker_version().release,
-             join(pacemaker_features(), " "));
-    return kOk;
-  }
+  // Clients read the version to know what they may expect. No tool has these options, so a command
+  // line that can be read has them only as values.
+  const auto has = [&](std::string_view option, std::string_view other) {
+    return std::any_of(argv + 1, argv + argc,
+                       [&](const char* word) { return word == option || word == other; });
+  };
   request_ = join({argv, argv + argc}, " ");
   const auto stop = command_line_.read({argv + 1, argv + argc});
   if (!stop) {
     if (as_xml()) {
-      report::begin_result(xml_, request_, pacemaker_version().api);
+      report::begin_result(xml_, request_, result_format());
     }
     return std::nullopt;
   }
   if (stop->served) {
+    return kOk;
+  }
+  if (has("-$", "--version")) {
+    print_to(stdout, "Pacemaker {}\n", pacemaker_version().release);
+    return kOk;
+  }
+  if (has("-!", "--extended-version")) {
+    print_to(stdout, "Pacemaker {} (Build: mainstay): {}\n", pacemaker_version().release,
+             join(pacemaker_features(), " "));
     return kOk;
   }
   print_to(stderr, "{}: {}\n", program(), stop->fault);

@@ -74,6 +74,8 @@ struct Run {
 
   /// Prints nothing if the output is XML.
   void print(std::string_view text);
+  /// Prints XML text. An XML result has it as the CDATA of `element`.
+  void print_document(const char* element, const std::string& text);
   /// One a line; as XML <list name=`list`> with an <item name=`item`> each (nullptr: without name).
   void output_list(const char* list, const char* item, const Strings& args);
   /// Where a tool adds its elements to an answer as XML.

@@ -47,7 +47,7 @@ void add_options(Run& run, CibadminOptions& request) {
         names, [&request, kind] { request.change = kind; }, text);
   };
   app.set_help_flag("-?,--help,--help-all");
-  app.add_flag("-Q,--query", request.query, "Show the CIB or a part of it");
+  app.add_flag("-Q,--query", request.query, "Show the CIB or a part of it (the default)");
   change("-C,--create", cib_edit::CibTask::Kind::create, "Create an object");
   change("-M,--modify", cib_edit::CibTask::Kind::modify, "Modify an object");
   change("-R,--replace", cib_edit::CibTask::Kind::replace, "Replace an object");
@@ -118,8 +118,8 @@ pugi::xml_node section_named(const pugi::xml_node& root, const std::string& name
 }
 
 /// In the words of cibadmin, which clients look for.
-int refused(int code, const std::string& why) {
-  print_to(stderr, "Call failed: {}\n", why);
+int refused(Run& run, int code, const std::string& why) {
+  run.print_diagnostic("Call failed: " + why);
   return code;
 }
 
@@ -135,7 +135,7 @@ int show(Run& run, const CibadminOptions& request, const cib::Document& cib) {
     found = std::move(*matches);
   }
   if (found.empty() || !found.front()) {
-    return refused(kNoSuch, "No such device or address");
+    return refused(run, kNoSuch, "No such device or address");
   }
   std::string text;
   const bool several = found.size() > 1 && !request.paths;
@@ -146,7 +146,7 @@ int show(Run& run, const CibadminOptions& request, const cib::Document& cib) {
       append(text, node, request.alone, several ? 1 : 0);
     }
   }
-  print_to(stdout, "{}", several ? "<xpath-query>\n" + text + "</xpath-query>\n" : text);
+  run.print_document("output", several ? "<xpath-query>\n" + text + "</xpath-query>\n" : text);
   return kOk;
 }
 
@@ -177,8 +177,13 @@ int print_digest(Run& run, const CibadminOptions& request) {
   if (!given.load_string(request.task.xml.c_str())) {
     return run.print_error(kDataError, "Couldn't parse input");
   }
-  print_to(stderr, "Digest: ");
-  run.print(digest_of(given.document_element(), request.versioned_digest) + "\n");
+  const std::string digest = digest_of(given.document_element(), request.versioned_digest);
+  if (run.as_xml()) {
+    run.xml().add("md5-sum", {{"digest", digest}});
+  } else {
+    print_to(stderr, "Digest: ");
+    run.print(digest + "\n");
+  }
   return kOk;
 }
 
@@ -191,7 +196,7 @@ int show_empty(Run& run, const std::string& schema) {
   }
   std::string text;
   cib::print(text, empty.document_element(), 0);
-  run.print(text);
+  run.print_document("output", text);
   return kOk;
 }
 
@@ -261,7 +266,7 @@ std::optional<int> replace_configuration(Run& run, cib_edit::CibTask& task) {
   const bool is_whole = is_whole_cib(task.xml);
   const bool is_section = !task.scope.empty() && task.scope != "configuration";
   if (is_whole && !is_section && is_older(run, task.xml)) {
-    return refused(kOld, "Update was older than existing configuration");
+    return refused(run, kOld, "Update was older than existing configuration");
   }
   if (const Status complete = cib_edit::require_sections(task.xml, "the given XML", task.scope);
       !complete) {
@@ -309,9 +314,9 @@ int change(Run& run, CibadminOptions& request) {
   }
   request.task.kind = *request.change;
   if (is_dangerous(request.task.kind) && !request.force) {
-    print_to(stderr,
-             "The supplied command is considered dangerous.  To prevent accidental destruction of "
-             "the cluster, the --force flag is required in order to proceed.\n");
+    run.print_diagnostic(
+        "The supplied command is considered dangerous.  To prevent accidental destruction of "
+        "the cluster, the --force flag is required in order to proceed.");
     return kUnsafe;
   }
   if (request.task.kind == cib_edit::CibTask::Kind::modify) {
@@ -336,22 +341,14 @@ int change(Run& run, CibadminOptions& request) {
   }
   if (request.task.kind == cib_edit::CibTask::Kind::create &&
       is_taken(snapshot->cib, request.task.xml)) {
-    return refused(kExists, "File exists");
+    return refused(run, kExists, "File exists");
   }
   return run.perform(*snapshot, [&request](const Snapshot& at) {
     return cib_edit::change_for(at.cib, request.task);
   });
 }
 
-}  // namespace
-
-int cibadmin(int argc, char** argv) {
-  Run run("cibadmin");
-  CibadminOptions request;
-  add_options(run, request);
-  if (const auto ended = run.parse(argc, argv)) {
-    return *ended;
-  }
+int perform(Run& run, CibadminOptions& request) {
   if (request.empty->was_given()) {
     return show_empty(run, request.empty_for);
   }
@@ -365,12 +362,26 @@ int cibadmin(int argc, char** argv) {
   if (request.change || request.patch) {
     return change(run, request);
   }
-  if (!request.query) {
+  // With input, the user has forgotten the command that applies it.
+  if (!request.query && !request.task.xml.empty()) {
     return run.print_error(
         fail(Errc::invalid_input, "no command specified. Use --help for usage information"));
   }
   const auto snapshot = run.cib().load();
   return snapshot ? show(run, request, snapshot->cib) : run.print_error(snapshot.error());
+}
+
+}  // namespace
+
+int cibadmin(int argc, char** argv) {
+  Run run("cibadmin");
+  CibadminOptions request;
+  add_options(run, request);
+  run.offer_xml();
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  return run.end(perform(run, request));
 }
 
 }  // namespace mainstay::cli::crm

@@ -2,7 +2,6 @@
 // crm_diff: the patch that makes one CIB of another, or what a patch makes of one.
 #include <string>
 
-#include "core/base/format.h"
 #include "core/cib/patch.h"
 #include "core/client/cib_file.h"
 #include "core/crm_tools/answer.h"
@@ -32,7 +31,7 @@ int show_patched(Run& run, const cib::Document& original, const XmlSource& patch
     run.print_error(result.error());
     return kDataError;
   }
-  print_to(stdout, "{}", result->text());
+  run.print_document("updated", result->text());
   return kOk;
 }
 
@@ -48,7 +47,7 @@ int show_difference(Run& run, const cib::Document& original, const XmlSource& ot
     changed->set_version(original.version());
   }
   const std::string patch = cib::patch_between(original, *changed);
-  print_to(stdout, "{}", patch);
+  run.print_document("patchset", patch);
   return patch.empty() ? kOk : kError;
 }
 
@@ -69,20 +68,21 @@ int crm_diff(int argc, char** argv) {
   app.add_option("-p,--patch", patch.file, "Apply the patch in this file to the original");
   app.add_flag("-u,--no-version", no_version, "Ignore the CIB version numbers");
   app.add_flag("-c,--cib", as_cib, "Has no effect: the input is always treated as a CIB");
+  run.offer_xml();
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
   if (!original.is_given() || !(changed.is_given() || patch.is_given())) {
-    return run.print_error(
-        fail(Errc::invalid_input, "both --original and either --new or --patch are required"));
+    return run.end(run.print_error(
+        fail(Errc::invalid_input, "both --original and either --new or --patch are required")));
   }
   const auto document = original.parse();
   if (!document) {
     run.print_error(document.error());
-    return kDataError;
+    return run.end(kDataError);
   }
-  return patch.is_given() ? show_patched(run, *document, patch)
-                          : show_difference(run, *document, changed, no_version);
+  return run.end(patch.is_given() ? show_patched(run, *document, patch)
+                                  : show_difference(run, *document, changed, no_version));
 }
 
 }  // namespace mainstay::cli::crm

@@ -175,7 +175,7 @@ Result<std::string> render(const Run& run, const MonArguments& command_args) {
   }
   adapt_to_version(view->state);
   auto shown = command_args.show;
-  shown.api_version = pacemaker_version().api;
+  shown.format = result_format();
   shown.only = report::selection(view->state, command_args.resource, command_args.node);
   if (!snapshot->cluster) {
     static_cast<void>(shown.sections.exclude("fencing"));  // a file does not know of it

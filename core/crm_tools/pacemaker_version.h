@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/model/cluster_state.h"
+#include "core/report/status/crm_result.h"
 
 namespace mainstay::cli::crm {
 
@@ -25,6 +26,10 @@ struct PacemakerVersion {
 /// 3.0.0 if the file `pacemaker-version` among mainstay's helper programs starts with "3.", and
 /// otherwise 2.1.5. The compat package writes the version that it provides into that file.
 const PacemakerVersion& pacemaker_version();
+
+/// pcs validates XML results if Pacemaker's schemas are installed. Those of 3.0.2 require the
+/// current attribute names, and older ones reject them.
+report::ResultFormat result_format();
 
 /// Adapts a state for display. Pacemaker 2.1.5 shows a resource in maintenance as unmanaged, and
 /// monitoring checks match that word.

@@ -15,12 +15,21 @@ void XmlLines::begin(std::string_view name, const Attributes& attributes) {
   text_ += '<';
   text_ += name;
   for (const auto& [attribute, value] : attributes) {
-    text_ += ' ';
-    text_ += attribute;
-    text_ += "=\"";
-    append_escaped_attribute(text_, value);
-    text_ += '"';
+    for (const Alias& alias : aliases_) {
+      if (alias.element == name && alias.attribute == attribute) {
+        append(alias.name, value);
+      }
+    }
+    append(attribute, value);
   }
+}
+
+void XmlLines::append(std::string_view attribute, std::string_view value) {
+  text_ += ' ';
+  text_ += attribute;
+  text_ += "=\"";
+  append_escaped_attribute(text_, value);
+  text_ += '"';
 }
 
 void XmlLines::open(std::string_view name, const Attributes& attributes) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <initializer_list>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -14,6 +15,15 @@ class XmlLines {
  public:
   using Attributes = std::vector<std::pair<std::string_view, std::string>>;
 
+  /// An attribute that is also written under a second name.
+  struct Alias {
+    std::string_view element;
+    std::string_view attribute;
+    std::string_view name;
+  };
+
+  /// For the elements that follow. `aliases` must outlive this.
+  void use(std::span<const Alias> aliases) { aliases_ = aliases; }
   /// An element that others follow in until close().
   void open(std::string_view name, const Attributes& attributes = {});
   void close();
@@ -28,7 +38,9 @@ class XmlLines {
 
  private:
   void begin(std::string_view name, const Attributes& attributes);
+  void append(std::string_view attribute, std::string_view value);
 
+  std::span<const Alias> aliases_;
   std::string text_;
   std::vector<std::string> around_;
   bool open_ = false;  ///< the last line's element has no ">" yet

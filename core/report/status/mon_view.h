@@ -18,7 +18,7 @@ struct MonOptions {
   bool brief = false;     ///< text: how many resources of a kind are active
   bool timing = false;    ///< text: of operations, when and how long
   Selection only{};
-  const char* api_version = kDefaultApiVersion;  ///< XML
+  ResultFormat format = {};  ///< XML
 };
 
 /// Resolves the names, which may be those of tags. An unknown name selects nothing.

@@ -128,7 +128,7 @@ void add_sections(XmlLines& xml, const StatusView& view, const MonOptions& optio
 
 std::string mon_xml(const StatusView& view, const MonOptions& options, const std::string& request) {
   XmlLines xml;
-  begin_result(xml, request, options.api_version);
+  begin_result(xml, request, options.format);
   add_sections(xml, view, options);
   end_result(xml, 0);
   return xml.text();

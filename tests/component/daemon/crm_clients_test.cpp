@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Pacemaker's tools as pcs, crmsh, monitoring checks and Pacemaker's own test suites call them.
+#include <filesystem>
 #include <fstream>
 
 #include "tests/component/daemon/operator.h"
@@ -44,6 +45,46 @@ TEST_F(CrmClients, OfferTheVersionThatThePackageProvides) {
   EXPECT_EQ(output("pacemaker-controld version"), "CRM Version: 3.0.0\n");
   EXPECT_THAT(output("crm_mon -1 --output-as=xml"), HasSubstr("api-version=\"2.38\""));
   output("attrd_updater -n nothing -Q", 78);
+}
+
+TEST_F(CrmClients, PrintTheVersionAfterAnotherOption) {
+  EXPECT_EQ(output("crmadmin -t 100ms --version"), "Pacemaker 2.1.5\n");
+  EXPECT_EQ(output("crm_mon -1 '-$'"), "Pacemaker 2.1.5\n");
+  EXPECT_EQ(output("crm_attribute -n note --update=--version"), "");
+}
+
+TEST_F(CrmClients, UseTheCurrentNamesUnlessAnInstalledSchemaRejectsThem) {
+  type("resource create A ocf:heartbeat:Dummy");
+  type("property set fencing-timeout=90s fencing-reaction=stop");
+  environment_ += " PCMK_schema_directory=" + path("");
+  const auto has_current_names =
+      testing::AllOf(HasSubstr(R"( fencing-enabled="false" stonith-enabled="false" )"),
+                     HasSubstr(R"( fencing-timeout-ms="90000" stonith-timeout-ms="90000" )"),
+                     HasSubstr(R"( removed="false" orphaned="false" )"));
+  EXPECT_THAT(output("crm_mon -1r --output-as=xml"), has_current_names);
+  std::filesystem::create_directory(path("api"));
+  std::ofstream(path("api/api-result.rng")).flush();
+  EXPECT_THAT(output("crm_mon -1r --output-as=xml"),
+              Not(ContainsRegex("fencing-enabled|removed=")));
+  std::ofstream(path("api/crm_mon-2.42.rng")).flush();
+  EXPECT_THAT(output("crm_mon -1r --output-as=xml"), has_current_names);
+}
+
+TEST_F(CrmClients, QueryByDefaultAndAnswerInXml) {
+  use_file();
+  EXPECT_EQ(output("cibadmin"), output("cibadmin --query"));
+  output("cibadmin --xml-text '<primitive/>'", 64);
+  EXPECT_THAT(output("cibadmin --scope resources --output-as=xml"),
+              HasSubstr("<output><![CDATA[<resources/>\n]]></output>\n  <status code=\"0\""));
+  EXPECT_THAT(output("cibadmin --xpath //none --output-as=xml", 105),
+              HasSubstr("<error>Call failed: No such device or address</error>"));
+  EXPECT_THAT(output("cibadmin --md5-sum -X '<cib/>' --output-as=xml"),
+              ContainsRegex("<md5-sum digest=\"[0-9a-f]{32}\"/>"));
+  const std::string before = path("before.xml");
+  output("cibadmin >" + before);
+  output("crm_attribute -n note -v 1");
+  EXPECT_THAT(output("crm_diff --output-as=xml -o " + before + " -n " + path("file.xml"), 1),
+              HasSubstr("<patchset><![CDATA[<diff "));
 }
 
 TEST_F(CrmClients, ListOptions) {
