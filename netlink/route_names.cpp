@@ -14,10 +14,10 @@
 #include <string>
 #include <utility>
 
+#include "core/base/distributions.h"
+
 namespace mainstay::netlink {
 namespace {
-
-constexpr std::array<const char*, 2> kFolders = {"/etc/iproute2", "/usr/share/iproute2"};
 
 std::optional<std::uint32_t> read_number(std::string_view text) {
   const int base = text.starts_with("0x") ? 16 : 10;
@@ -93,7 +93,7 @@ std::optional<std::uint32_t> table_number(std::string_view text) {
   if (const auto number = read_number(text)) {
     return number;
   }
-  for (const std::filesystem::path folder : kFolders) {
+  for (const std::filesystem::path folder : distributions::kRouteNameDirectories) {
     if (const auto number = look_up(folder / "rt_tables", text)) {
       return number;
     }

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/distributions.h"
 #include "core/base/read_file.h"
 
 namespace mainstay::ocf {
@@ -120,7 +121,7 @@ std::vector<Assignment> read_environment_file(const std::string& path) {
 }
 
 void adopt_site_environment() {
-  for (const char* path : kSiteEnvironmentFiles) {
+  for (const char* path : distributions::kPacemakerSettings) {
     for (const Assignment& each : read_environment_file(path)) {
       if (each.has_valid_name()) {
         ::setenv(each.name.c_str(), each.value.c_str(), 1);  // NOLINT(concurrency-mt-unsafe)

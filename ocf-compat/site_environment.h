@@ -2,15 +2,11 @@
 // The variables that a site sets for its agents in Pacemaker's environment file.
 #pragma once
 
-#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace mainstay::ocf {
-
-inline constexpr std::array kSiteEnvironmentFiles = {"/etc/default/pacemaker",
-                                                     "/etc/sysconfig/pacemaker"};
 
 struct Assignment {
   int line = 0;

@@ -133,7 +133,8 @@ void ensure_sections(pugi::xml_node cib) {
 
 Document::Document() : tree_(std::make_unique<Tree>()) {
   pugi::xml_node cib = tree_->xml.append_child("cib");
-  mainstay::cib::set_attribute(cib, "crm_feature_set", "3.16.2");
+  // Pacemaker refuses a higher feature set than its own, and this is that of Debian 12.
+  mainstay::cib::set_attribute(cib, "crm_feature_set", "3.16.1");
   mainstay::cib::set_attribute(cib, "validate-with", "pacemaker-3.9");
   for (const char* counter : {"epoch", "num_updates", "admin_epoch"}) {
     mainstay::cib::set_attribute(cib, counter, "0");

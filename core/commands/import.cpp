@@ -9,6 +9,7 @@
 #include <pugixml.hpp>
 
 #include "core/agent_kit/agent_verdict.h"
+#include "core/base/distributions.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
 #include "core/cib_edit/cib_index.h"
@@ -73,7 +74,7 @@ report::PacemakerHost this_host() {
     }
   }
   std::ranges::sort(host.drop_ins);
-  for (const char* path : ocf::kSiteEnvironmentFiles) {
+  for (const char* path : distributions::kPacemakerSettings) {
     for (const ocf::Assignment& each : ocf::read_environment_file(path)) {
       host.settings.push_back(
           {path, each.line, each.name, each.has_valid_name(), ocf::reaches_agents(each.name)});

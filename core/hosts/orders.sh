@@ -10,8 +10,11 @@ REMOTE_SECRET=/etc/pacemaker/authkey
 # The checksum of a secret that mainstay wrote. debian/mainstay.postrm reads it too.
 OWN_SECRET=/var/lib/mainstay/authkey.sha256
 REMOTE_KEY=/etc/mainstay/remote.key
-SBD_FILE=/etc/default/sbd
-[ ! -e /etc/sysconfig/sbd ] || SBD_FILE=/etc/sysconfig/sbd
+# verbs.cpp sets SBD_SETTINGS and LIST_PACKAGES from core/base/distributions.h.
+SBD_FILE=${SBD_SETTINGS%% *}
+for file in $SBD_SETTINGS; do
+  [ ! -e "$file" ] || SBD_FILE=$file
+done
 
 fail() {
   echo "$1" >&2
@@ -162,7 +165,7 @@ report() {
   keep network.txt ip address
   keep disks.txt df -h
   keep host.txt sh -c 'date; uptime; uname -a; cat /etc/os-release'
-  keep packages.txt sh -c 'dpkg-query -W 2>/dev/null || rpm -qa | sort'
+  keep packages.txt sh -c "$LIST_PACKAGES"
   cp /etc/corosync/corosync.conf "$directory" 2>/dev/null
   tar -cjf - -C "$directory" .
 }

@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/saved_state.h"
+#include "core/base/shell_quote.h"
 #include "core/hosts/backup.h"
 #include "core/hosts/booth.h"
 #include "core/hosts/quorum_device.h"
@@ -169,7 +171,11 @@ HostOutcome read_outcome(const mainstay::Json& json) {
 }  // namespace
 
 Strings orders_command(const std::string& verb, const Strings& arguments) {
-  Strings command = {"sh", "-c", orders_script(), "orders.sh", verb};
+  const Strings sbd_files(distributions::kSbdSettings.begin(), distributions::kSbdSettings.end());
+  const std::string script =
+      formatted("SBD_SETTINGS={} LIST_PACKAGES={}\n{}", shell_quote(join(sbd_files, " ")),
+                shell_quote(distributions::kListPackages), orders_script());
+  Strings command = {"sh", "-c", script, "orders.sh", verb};
   command.insert(command.end(), arguments.begin(), arguments.end());
   return command;
 }

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/unit_triggers.h"
@@ -20,21 +21,6 @@
 namespace mainstay::operations {
 namespace {
 
-/// The units of Debian and Enterprise Linux that start the same daemon as an OCF agent.
-constexpr auto kUnitsOfAgents = std::to_array<std::pair<std::string_view, const char*>>({
-    {"apache", "apache2"},
-    {"apache", "httpd"},
-    {"nginx", "nginx"},
-    {"mysql", "mariadb"},
-    {"mysql", "mysqld"},
-    {"galera", "mariadb"},
-    {"pgsql", "postgresql"},
-    {"redis", "redis-server"},
-    {"redis", "redis"},
-    {"nfsserver", "nfs-server"},
-    {"drbd", "drbd"},
-});
-
 constexpr std::size_t kMaxCheckedRemotes = 32;
 
 bool is_unit(const model::AgentName& agent) {
@@ -46,7 +32,7 @@ Strings units_of(const model::AgentName& agent) {
   if (is_unit(agent) || agent.standard == "lsb") {
     units.push_back(agent.type);
   }
-  for (const auto& [type, unit] : kUnitsOfAgents) {
+  for (const auto& [type, unit] : distributions::kUnitsOfAgents) {
     if (agent.standard == "ocf" && agent.type == type) {
       units.emplace_back(unit);
     }

@@ -26,9 +26,6 @@ using std::chrono::seconds;
 constexpr seconds kLongestFirstPage{5};
 constexpr milliseconds kPageRetry{100};
 
-/// Of the parameter envfiles; it is what the unit reads, too.
-constexpr const char* kDefaultEnvironment = "/etc/apache2/envvars";
-
 bool is_same_program(const std::string& left, const std::string& right) {
   std::error_code none;
   return left == right || std::filesystem::equivalent(left, right, none);
@@ -47,7 +44,8 @@ std::optional<std::string> beyond_the_unit(const ActionContext& context,
   if (!context.parameter("options").empty()) {
     return "options";
   }
-  if (context.configured("envfiles").value_or(kDefaultEnvironment) != kDefaultEnvironment) {
+  if (const auto files = context.configured("envfiles");
+      files && *files != distributions::kWebServerEnvironment) {
     return "envfiles";
   }
   if (const auto file = context.parameter("configfile"); !file.empty() && file != default_config) {
@@ -132,7 +130,7 @@ std::variant<ApacheAgent::Target, ActionResult> ApacheAgent::target_of(
   if (unit.empty()) {
     // Without its configuration a server may still run, in a unit of the program's name.
     target.unit = here != nullptr   ? here->unit
-                  : program.empty() ? "httpd.service"
+                  : program.empty() ? distributions::kWebServers.back().unit
                                     : program.substr(program.rfind('/') + 1) + ".service";
     target.distribution = here;
   } else if (auto name = systemd::unit_name(unit)) {
@@ -217,9 +215,9 @@ ActionResult ApacheAgent::start(const ActionContext& context) {
     // One that has run before is left to the monitor, as by the script.
     return was_running ? started : wait_for_page(context, target);
   }
-  if (target.distribution != nullptr && !target.distribution->config_test.empty()) {
-    const auto test =
-        process::run_program(target.distribution->config_test, systemd::own_deadline(context));
+  if (target.distribution != nullptr) {
+    const auto [program, option] = target.distribution->config_test;
+    const auto test = process::run_program({program, option}, systemd::own_deadline(context));
     if (test && test->code != 0) {
       return ActionResult::misconfigured(started.reason);
     }

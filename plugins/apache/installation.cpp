@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 
 #include "core/base/read_file.h"
@@ -46,30 +45,17 @@ bool is_of_unit(int pid, const std::string& unit) {
 }  // namespace
 
 const Distribution* find_distribution() {
-  // In the script's order.
-  static const std::array<Distribution, 3> kDistributions{{
-      {"/etc/apache2/httpd.conf",
-       "apache2.service",
-       "/run/httpd.pid",
-       {"/usr/sbin/start_apache2", "-t"}},
-      {"/etc/apache2/apache2.conf",
-       "apache2.service",
-       "/run/apache2/apache2.pid",
-       {"/usr/sbin/apache2ctl", "configtest"}},
-      {"/etc/httpd/conf/httpd.conf", "httpd.service", "/run/httpd/httpd.pid", {}},
-  }};
-  const auto* const found =
-      std::find_if(kDistributions.begin(), kDistributions.end(),
-                   [](const Distribution& one) { return ::access(one.config_file, R_OK) == 0; });
-  return found == kDistributions.end() ? nullptr : found;
+  const auto* const found = std::ranges::find_if(
+      distributions::kWebServers,
+      [](const Distribution& one) { return ::access(one.config_file, R_OK) == 0; });
+  return found == distributions::kWebServers.end() ? nullptr : found;
 }
 
 std::optional<std::string> find_program(const std::string& configured) {
   if (is_program(configured)) {
     return configured;
   }
-  for (const char* path : {"/sbin/httpd2", "/usr/sbin/httpd2", "/usr/sbin/apache2", "/sbin/httpd",
-                           "/usr/sbin/httpd", "/usr/sbin/apache", "/opt/IBMHTTPServer/bin/httpd"}) {
+  for (const char* path : distributions::kWebServerPrograms) {
     if (is_program(path)) {
       return path;
     }

@@ -7,14 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "core/base/distributions.h"
+
 namespace mainstay::apache {
 
-struct Distribution {
-  const char* config_file;
-  const char* unit;
-  const char* pid_file;                  ///< where that configuration has it
-  std::vector<std::string> config_test;  ///< fails on a wrong configuration; empty: there is none
-};
+using Distribution = distributions::WebServer;
 
 /// By the main configuration file that is there; null if there is none of those known.
 const Distribution* find_distribution();

@@ -20,8 +20,8 @@ constexpr auto kParameters = std::to_array<Parameter>({
      .unique = true},
     {.name = "unit",
      .shortdesc = "systemd unit",
-     .longdesc = "The systemd unit that runs the server. The default is apache2.service or "
-                 "httpd.service, depending on the distribution."},
+     .longdesc = "The systemd unit that runs the server. The default is the unit of the "
+                 "distribution's Apache package."},
     {.name = "httpd",
      .shortdesc = "Path of the httpd program",
      .longdesc = "The path of the httpd program. If it is not the distribution's program and unit "

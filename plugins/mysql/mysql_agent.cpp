@@ -3,6 +3,7 @@
 #include <array>
 
 #include "core/agent/mainstay_agent_partial.h"
+#include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "plugins/mysql/session.h"
 #include "plugins/shared/partial/cluster_value.h"
@@ -91,12 +92,12 @@ class MysqlAgent final : public agent::PartialAgent {
 constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "binary", .default_value = "mysqld_safe"},
     {.name = "client_binary", .default_value = "mysql"},
-    {.name = "config", .default_value = "/etc/mysql/my.cnf"},
+    {.name = "config", .default_value = distributions::kMysqlConfig},
     {.name = "datadir", .default_value = "/var/lib/mysql"},
     {.name = "user", .default_value = "mysql"},
     {.name = "group", .default_value = "mysql"},
-    {.name = "pid", .default_value = "/var/run/mysqld/mysqld.pid"},
-    {.name = "socket", .default_value = "/var/run/mysqld/mysqld.sock"},
+    {.name = "pid", .default_value = distributions::kMysqlPidFile},
+    {.name = "socket", .default_value = distributions::kMysqlSocket},
     {.name = "test_table", .default_value = "mysql.user"},
     {.name = "test_user", .default_value = "root"},
     {.name = "replication_user", .default_value = "root"},

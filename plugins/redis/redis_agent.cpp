@@ -8,6 +8,7 @@
 #include <array>
 
 #include "core/agent/mainstay_agent_partial.h"
+#include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
@@ -25,9 +26,9 @@ constexpr std::size_t kMaxConfigBytes = 1 << 20;
 constexpr std::size_t kMaxReplyBytes = 1 << 16;
 
 std::string config_path(const ActionContext& context) {
-  const bool is_in_etc = ::access("/etc/redis.conf", F_OK) == 0;
-  return std::string(context.configured("config").value_or(is_in_etc ? "/etc/redis.conf"
-                                                                     : "/etc/redis/redis.conf"));
+  const auto [first, second] = distributions::kRedisConfigs;
+  return std::string(
+      context.configured("config").value_or(::access(first, F_OK) == 0 ? first : second));
 }
 
 std::string_view without_indent(std::string_view text) {

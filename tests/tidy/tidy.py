@@ -13,6 +13,12 @@ import sys
 SKIPPED_FOLDERS = {".git", "build", "out", "__pycache__"}
 PRODUCT = ("core/", "netlink/", "plugins/", "ocf-compat/")
 
+DISTRIBUTIONS = "core/base/distributions.h"
+OF_A_DISTRIBUTION = re.compile(
+    r"/etc/(default|sysconfig|httpd|mysql|my\.cnf|redis|pki|ssl)\b|/(run|var/log|var/lib)/(httpd|mysqld|mariadb|postgresql)\b"
+    r"|/var/log/(corosync|cluster(?!-)|messages|syslog)\b|/lib64\b|-linux-gnu|/iproute2\b|/usr/lib(exec)?/(pacemaker|heartbeat)\b"
+    r"|\b(apache2|www-data|dpkg|apt-get|rpm -|(httpd|ssh|sshd)\.service|s?bin/httpd)")
+
 # The directories that a directory may include besides itself. A directory that is missing here fails the test.
 BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
@@ -244,6 +250,14 @@ def check_words(tree):
             yield path, line_of(text, match.start()), f"{match.group(1)} without the number of an issue"
 
 
+def check_distributions(tree):
+    for path, text in tree.matching(r"\.(h|cpp|sh|js)$").items():
+        if path.startswith(PRODUCT) and path != DISTRIBUTIONS:
+            code = re.sub(r"(?m)^\s*#.*$", "", text) if path.endswith(".sh") else without_comments(text, keep_strings=True)
+            for match in OF_A_DISTRIBUTION.finditer(code):
+                yield path, line_of(code, match.start()), f"{match.group(0)} differs between distributions: use {DISTRIBUTIONS}"
+
+
 def check_first_lines(tree):
     for path, text in tree.matching(r"(\.(h|cpp|py|sh|cmake|service)|CMakeLists\.txt)$").items():
         lines = text.split("\n")
@@ -353,7 +367,7 @@ def check_links(tree):
                 yield path, line_of(text, match.start()), f"{match.group(0)} does not exist"
 
 
-CHECKS = [check_layers, check_words, check_first_lines, check_readmes, check_unused, check_terms, check_links]
+CHECKS = [check_layers, check_words, check_distributions, check_first_lines, check_readmes, check_unused, check_terms, check_links]
 
 
 def main():

@@ -33,6 +33,12 @@ class Rules(unittest.TestCase):
                  "core/api/ui/a.js": "show('the daemon stood still');\n"}
         self.assertEqual([text.split('"')[1] for text in complaints(tidy.check_terms, files)], ["anew", "stood still", "kept aside"])
 
+    def test_paths_of_one_distribution_belong_in_the_table(self):
+        files = {"core/base/distributions.h": SPDX + 'f("/etc/sysconfig/sbd");\n',
+                 "core/base/a.cpp": SPDX + '// apache2\nf("/var/log/corosync/corosync.log", "/var/log");\n',
+                 "core/hosts/a.sh": "# dpkg\nsystemctl restart ssh.service\n"}
+        self.assertEqual([text.split()[0] for text in complaints(tidy.check_distributions, files)], ["/var/log/corosync", "ssh.service"])
+
     def test_links_need_their_file_and_heading(self):
         files = {"docs/a.md": "# The `DC`, today\n[a](#the-dc-today) [b](b.md) [c](a.md#none) [d](https://example.org/x.md)\n",
                  "core/base/a.cpp": SPDX + "// See docs/c.md and docs/a.md.\n"}

@@ -27,7 +27,7 @@ Document with_vip() {
 
 TEST(Document, BeginsAsPacemakersEmptyCib) {
   EXPECT_EQ(Document().text(),
-            "<cib crm_feature_set=\"3.16.2\" validate-with=\"pacemaker-3.9\" epoch=\"0\" "
+            "<cib crm_feature_set=\"3.16.1\" validate-with=\"pacemaker-3.9\" epoch=\"0\" "
             "num_updates=\"0\" admin_epoch=\"0\">\n"
             "  <configuration>\n"
             "    <crm_config/>\n"

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Every path and name that differs between distributions. tests/tidy refuses them in other files.
+//
+// Nothing detects the distribution: a user of a list takes the entries that exist on the host. The
+// nodes of a cluster may differ, so a path from here must never be sent to another node.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+namespace mainstay::distributions {
+
+/// The settings of Pacemaker and of sbd, on Debian and on the others.
+inline constexpr std::array kPacemakerSettings = {"/etc/default/pacemaker",
+                                                  "/etc/sysconfig/pacemaker"};
+inline constexpr std::array kSbdSettings = {"/etc/default/sbd", "/etc/sysconfig/sbd"};
+
+/// A shell command that lists the installed packages.
+inline constexpr const char* kListPackages = "dpkg-query -W 2>/dev/null || rpm -qa | sort";
+
+/// The names of routing tables and protocols. Newer versions of iproute2 install the second.
+inline constexpr std::array kRouteNameDirectories = {"/etc/iproute2", "/usr/share/iproute2"};
+
+struct WebServer {
+  const char* config_file;
+  const char* unit;
+  const char* pid_file;                    ///< with that configuration
+  std::array<const char*, 2> config_test;  ///< a command that fails on a wrong configuration
+};
+
+/// SUSE, Debian and Enterprise Linux, in the order in which the OCF script looks for them.
+inline constexpr auto kWebServers = std::to_array<WebServer>({
+    {"/etc/apache2/httpd.conf", "apache2.service", "/run/httpd.pid", {"/usr/sbin/start_apache2", "-t"}},
+    {"/etc/apache2/apache2.conf", "apache2.service", "/run/apache2/apache2.pid", {"/usr/sbin/apache2ctl", "configtest"}},
+    {"/etc/httpd/conf/httpd.conf", "httpd.service", "/run/httpd/httpd.pid", {"/usr/sbin/httpd", "-t"}},
+});
+inline constexpr std::array kWebServerPrograms = {
+    "/sbin/httpd2",    "/usr/sbin/httpd2", "/usr/sbin/apache2",           "/sbin/httpd",
+    "/usr/sbin/httpd", "/usr/sbin/apache", "/opt/IBMHTTPServer/bin/httpd"};
+/// The script's default of `envfiles`, which Debian's unit reads too.
+inline constexpr const char* kWebServerEnvironment = "/etc/apache2/envvars";
+
+/// The defaults of Debian's mysql script. Those of the installed script replace them.
+inline constexpr const char* kMysqlConfig = "/etc/mysql/my.cnf";
+inline constexpr const char* kMysqlPidFile = "/var/run/mysqld/mysqld.pid";
+inline constexpr const char* kMysqlSocket = "/var/run/mysqld/mysqld.sock";
+
+/// The redis script takes the first if it exists, and otherwise the second.
+inline constexpr std::array kRedisConfigs = {"/etc/redis.conf", "/etc/redis/redis.conf"};
+
+struct UnitOfAgent {
+  std::string_view agent;
+  const char* unit;
+};
+
+/// The units that start the same daemon as an OCF agent.
+inline constexpr auto kUnitsOfAgents = std::to_array<UnitOfAgent>({
+    {"apache", "apache2"},
+    {"apache", "httpd"},
+    {"nginx", "nginx"},
+    {"mysql", "mariadb"},
+    {"mysql", "mysqld"},
+    {"galera", "mariadb"},
+    {"pgsql", "postgresql"},
+    {"redis", "redis-server"},
+    {"redis", "redis"},
+    {"nfsserver", "nfs-server"},
+    {"drbd", "drbd"},
+});
+
+}  // namespace mainstay::distributions
