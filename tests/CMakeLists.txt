@@ -73,7 +73,7 @@ endforeach()
 mainstay_tests_of(core/config_yaml TESTS unit_config_yaml component_config_file night_config_examples NEED product)
 mainstay_tests_of(core/controller TESTS unit_controller unit_formats simulation_written simulation_generated simulation_found
                   mutation_planted_patches)
-mainstay_tests_of(core/corosync_conf TESTS unit_corosync_conf)
+mainstay_tests_of(core/corosync_conf TESTS unit_corosync_conf component_corosync_conf NEED mainstay)
 mainstay_tests_of(core/daemon TESTS component_daemon)
 mainstay_tests_of(core/executor TESTS unit_executor component_agents component_ocf_executable NEED product)
 mainstay_tests_of(core/fencing TESTS unit_fencing)
@@ -116,3 +116,5 @@ mainstay_tests_of(package TESTS unit_agent unit_base unit_cib unit_controller un
                   unit_ocf_compat unit_plugins_filesystem unit_plugins_systemd unit_api unit_cib_store unit_timer
                   unit_config_yaml golden_scheduler component_manual
                   NEED mainstay mainstayd)
+get_property(unit_tests GLOBAL PROPERTY MAINSTAY_UNIT_TESTS)
+mainstay_tests_of(toolchain TESTS ${unit_tests} golden_scheduler component_manual) # for packaging/compile-with

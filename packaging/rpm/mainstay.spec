@@ -177,6 +177,8 @@ rm -r %{buildroot}%{_datadir}/pacemaker
 echo %{pacemaker} >%{buildroot}%{_libexecdir}/mainstay/pacemaker-version
 install -d %{buildroot}%{_usr}/lib/ocf/resource.d/pacemaker
 install -D -p -m 644 packaging/selinux/mainstay.cil %{buildroot}%{selinux_module}
+# CMake selects the file by the system on which it runs.
+install -p -m 644 packaging/pam/redhat %{buildroot}%{_sysconfdir}/pam.d/mainstay
 install -p -m 644 packaging/pcs/pcsd.service %{buildroot}%{_unitdir}
 ln -s ../bin/mainstay %{buildroot}%{_sbindir}/pcs
 ln -s ../bin/mainstay %{buildroot}%{_sbindir}/pcsd

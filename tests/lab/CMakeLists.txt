@@ -7,6 +7,8 @@ set_target_properties(booth_netlink PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTOR
 
 # These modules are split into one test for each parameter.
 set(night_apache_parameters 0 1 2 3 bookworm trixie sid)
+set(night_el_hosts_parameters el9 el10)
+set(night_el_network_parameters el9 el10)
 set(night_fault_injection_parameters 2 3 without_fencing)
 set(night_generated_parity_parameters 2 3 remote)
 set(night_partial_agents_parameters bookworm trixie sid)
@@ -48,7 +50,9 @@ endforeach()
 # ctest starts the test with the highest cost first. The story measures failover times, so it runs alone.
 set_tests_properties(lab_story PROPERTIES RUN_SERIAL ON COST 1000)
 set_tests_properties(lab_upgrade lab_first_cluster PROPERTIES COST 200)
-set_tests_properties(lab_upgrade PROPERTIES TIMEOUT 1800)
+# The first run of the tutorial installs the image of its hosts.
+set_tests_properties(lab_el_tutorial PROPERTIES COST 300)
+set_tests_properties(lab_upgrade lab_el_tutorial PROPERTIES TIMEOUT 1800)
 set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY LABELS long)
 
 # These download packages into the same directory.
@@ -63,12 +67,17 @@ set_tests_properties(night_fast_failover night_nfs night_shell_agents night_scri
   night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
   PROPERTIES RUN_SERIAL ON TIMEOUT 7200)
 
-# Debian 13 has Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that ./test has built there.
-set(in_debian13 ${CMAKE_CURRENT_SOURCE_DIR}/in-debian13)
-add_test(NAME night_debian13_demo COMMAND ${in_debian13} ./demo)
-add_test(NAME night_debian13_test COMMAND ${in_debian13} ./test --long)
+# Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.
+set(in_debian ${CMAKE_CURRENT_SOURCE_DIR}/in-debian)
+add_test(NAME night_debian13_demo COMMAND ${in_debian} trixie ./demo)
+add_test(NAME night_debian13_test COMMAND ${in_debian} trixie ./test --long)
 add_test(NAME night_debian13_clients
-  COMMAND ${in_debian13} ctest --test-dir build/release --output-on-failure -R "^night_(automation|clients|take_over)$")
-set_tests_properties(night_debian13_demo night_debian13_test night_debian13_clients
-  PROPERTIES LABELS "night;hosts" RUN_SERIAL ON TIMEOUT 7200 SKIP_RETURN_CODE 77)
+  COMMAND ${in_debian} trixie ctest --test-dir build/release --output-on-failure -R "^night_(automation|clients|take_over)$")
+add_test(NAME night_unstable_demo COMMAND ${in_debian} sid ./demo)
+foreach(module clients take_over)
+  add_test(NAME night_unstable_${module} COMMAND ${in_debian} sid sh -ec
+    "packaging/install-deps lab; packaging/build deb; python3 -B -m pytest tests/lab/nightly/${module}.py")
+endforeach()
+set_tests_properties(night_debian13_demo night_debian13_test night_debian13_clients night_unstable_demo night_unstable_clients
+  night_unstable_take_over PROPERTIES LABELS "night;hosts" RUN_SERIAL ON TIMEOUT 7200 SKIP_RETURN_CODE 77)
 set_tests_properties(night_debian13_clients PROPERTIES DEPENDS night_debian13_test)

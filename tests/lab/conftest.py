@@ -150,9 +150,15 @@ def debs(request):
 
 
 @pytest.fixture
-def lab(request, open_lab, host_names, debs):
+def host_kind(request):
+    """The class in the marker `hosts`. A module may override this fixture."""
+    return hosts_marker(request).kwargs.get("kind", Host)
+
+
+@pytest.fixture
+def lab(request, open_lab, host_names, debs, host_kind):
     """Hosts with their packages installed. The test may change their disks before it calls lab.boot_all()."""
-    with open_lab(request.node, host_names, debs, hosts_marker(request).kwargs.get("kind", Host)) as lab:
+    with open_lab(request.node, host_names, debs, host_kind) as lab:
         yield lab
 
 

@@ -3,8 +3,8 @@
 
 import pytest
 
-import rpms
-from distributions import EL9, EL10, FEDORA, base_system, cluster_packages
+from harness import rpms
+from harness.distributions import EL9, EL10, FEDORA, base_system, cluster_packages
 
 
 @pytest.fixture(scope="session", params=(EL9, EL10, FEDORA), ids=lambda distribution: distribution.name)

@@ -5,8 +5,8 @@ import stat
 
 import pytest
 
-import rpms
-from distributions import EL9
+from harness import rpms
+from harness.distributions import EL9
 from harness.manual import inline_command
 from harness.process import call
 from harness.running import ROOT

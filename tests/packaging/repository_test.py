@@ -11,8 +11,8 @@ import threading
 
 import pytest
 
-import rpms
-from distributions import EL9, base_system, cluster_packages
+from harness import rpms
+from harness.distributions import EL9, base_system, cluster_packages
 from harness.manual import typed_lines
 from harness.process import call
 from harness.running import ROOT

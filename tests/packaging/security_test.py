@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from firewall.core.io.service import service_reader
 
-import rpms
-from distributions import EL9
+from harness import rpms
+from harness.distributions import EL9
 from harness.manual import section_of
 from harness.process import call
 from harness.running import ROOT

@@ -52,7 +52,6 @@ def individualise(root, name, hosts):
     write(root, "/etc/hosts", "\n".join(lines) + "\n")
     write(root, "/etc/fstab", "")
     write(root, "/var/www/html/index.html", f"<html><body>This page comes from {name}.</body></html>\n")
-    write(root, "/etc/apache2/conf-enabled/servername.conf", f"ServerName {name}\n")
     write(root, "/root/.bashrc", f"PS1='root@{name}# '\n")
     keep_only_wanted_units(root)
     # With the last of them a package that is installed would have all manual pages indexed, for a minute on a busy machine.
@@ -68,7 +67,6 @@ def keep_only_wanted_units(root):
         folder, name = os.path.split(start)
         os.rename(start, f"{folder}/K{name[1:]}")
     link(root, "/etc/systemd/system/default.target", "/lib/systemd/system/multi-user.target")
-    link(root, "/etc/systemd/system/multi-user.target.wants/ssh.service", "/lib/systemd/system/ssh.service")
     for unit in MASKED:
         link(root, f"/etc/systemd/system/{unit}", "/dev/null")
 

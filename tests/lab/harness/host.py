@@ -23,6 +23,9 @@ class Host:
     """Created by Lab; its methods block until what they say has happened."""
 
     poll_interval = POLL_S
+    web_unit = "apache2"
+    ssh_unit = "ssh"
+    web_settings = "/etc/apache2/conf-enabled"
 
     def __init__(self, lab, name, number):
         self.lab, self.name, self.number = lab, name, number
@@ -47,6 +50,9 @@ class Host:
         if self.base_directory() == "/":
             optional_packages.purge(self.root)
         files.individualise(self.root, self.name, hosts)
+        files.write(self.root, f"{self.web_settings}/servername.conf", f"ServerName {self.name}\n")
+        files.link(self.root, f"/etc/systemd/system/multi-user.target.wants/{self.ssh_unit}.service",
+                   f"/lib/systemd/system/{self.ssh_unit}.service")
         files.install_keys(self.root, self.name, hosts, keys)
 
     def install_debs(self, packages):
@@ -65,12 +71,15 @@ class Host:
         if not has_policy:
             os.unlink(self.root + policy)
 
+    def attach(self):
+        self.lab.network.attach(self.name, self.number)
+        self._attached = True
+
     def start_boot(self):
         """Powers the host on; wait_booted() waits until its systemd says that it is up."""
         if self.pid is not None:
             raise LabError(f"{self.name} is already running")
-        self.lab.network.attach(self.name, self.number)
-        self._attached = True
+        self.attach()
         group = self.lab.control_group(self.name)
         self._notify = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
         notify_path = f"{self.folder}/notify"

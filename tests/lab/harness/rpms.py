@@ -5,8 +5,9 @@ import os
 import re
 from pathlib import Path
 
-from harness.process import call
-from harness.running import ROOT
+from .distributions import EL9
+from .process import call
+from .running import ROOT
 
 SPEC = "packaging/rpm/mainstay.spec"
 # Replaces the compilation: it creates each missing file that CMake will install.
@@ -58,7 +59,7 @@ def source_archive(directory, revision=None):
     return archive
 
 
-def build_mainstay(directory, distribution, revision=None):
+def build_mainstay(directory, distribution, revision=None, after_install=""):
     """Runs the real spec and CMake's real installation with a distribution's macros. The compiled programs are empty files."""
     directory.mkdir(exist_ok=True)
     (directory / "empty-programs").write_text(EMPTY_PROGRAMS)
@@ -66,7 +67,16 @@ def build_mainstay(directory, distribution, revision=None):
         **distribution.macros, "dist": f".{distribution.name}", "_sbindir": distribution.sbin, "__cmake_builddir": "build",
         "cmake": "cmake -B build -G Ninja -DCMAKE_INSTALL_PREFIX=/usr -DCMAKE_SKIP_RPATH=ON -DBUILD_TESTING=OFF",
         "cmake_build": f"sh {directory}/empty-programs",
-        "cmake_install": "DESTDIR=%{buildroot} cmake --install build"})
+        "cmake_install": "DESTDIR=%{buildroot} cmake --install build" + after_install})
+
+
+def repack_release(directory, revision, deb):
+    """Builds the RPMs of an earlier release with its own spec, from the programs in its Debian package."""
+    directory.mkdir(exist_ok=True)
+    call("dpkg-deb", "--extract", str(deb), f"{directory}/deb")
+    copy = f"cp -a {directory}/deb/usr/bin {directory}/deb/usr/sbin {directory}/deb/usr/libexec %{{buildroot}}/usr/"
+    return build_mainstay(directory, EL9, revision,
+                          f" && {copy} && cp -a {directory}/deb/usr/lib/*/mainstay %{{buildroot}}%{{_libdir}}/")
 
 
 def files_of(package):

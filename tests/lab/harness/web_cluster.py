@@ -14,7 +14,8 @@ def create(admin, nodes, options="--start --enable"):
     admin.type_until(nodes[0], "mainstay status", expect=rf"Online: \[ {' '.join(nodes)} \]")
     admin.configure_fencing(nodes)
     admin.type(nodes[0], f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 op monitor interval=3s --group Site")
-    admin.type(nodes[0], "mainstay resource create Web systemd:apache2 op monitor interval=10s --group Site --wait=90")
+    unit = admin.lab.hosts[nodes[0]].web_unit
+    admin.type(nodes[0], f"mainstay resource create Web systemd:{unit} op monitor interval=10s --group Site --wait=90")
     admin.type(nodes[0], f"mainstay resource move-with-constraint Site {nodes[-1]} --wait=90 && mainstay resource clear Site --wait=90")
 
 

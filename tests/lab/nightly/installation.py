@@ -4,17 +4,13 @@
 import glob
 import os
 import shutil
-import sys
 
 import pytest
 
+from harness import distributions, rpms
 from harness.manual import inline_command, typed_lines
 from harness.process import call
 from harness.running import ROOT, built_package
-
-sys.path.append(f"{ROOT}/tests/packaging")
-import distributions  # noqa: E402
-import rpms  # noqa: E402
 
 GUIDE = "docs/install.md"
 ADDRESS = r"192\.168\.56\.10/24"

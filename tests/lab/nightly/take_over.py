@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A tutorial's cluster of Pacemaker, made by Debian's pcs, is taken over by mainstay while a client asks for its page."""
+"""A tutorial's cluster of Pacemaker, made by Debian's pcs, is taken over by mainstay while a client asks for its page.
+Pacemaker then takes it back, and also takes over a cluster that mainstay created."""
 
+import itertools
 import time
 
 import pytest
 
-from harness import packages
+from harness import packages, web_cluster
+from harness.manual import typed_lines
 from harness.running import ROOT
 
+GUIDE = "docs/migrating-from-pacemaker.md"
 VIP = "192.168.56.10"
 PACKAGES = f"{ROOT}/out/lab/packages"
 CLUSTER = (
@@ -56,17 +60,43 @@ def test_take_over(lab, admin):
     admin.say("the configuration is the same; resources are heard of sooner")
     admin.type("node1", "diff <(mainstay -f before.xml config | grep -v Monitoring:) <(mainstay config | grep -v Monitoring:)")
 
-    admin.chapter("Pacemaker takes it back, as docs/migrating-from-pacemaker.md describes")
-    begin = time.monotonic()
     admin.type("node1", "mainstay resource create Added ocf:pacemaker:Dummy --wait=60")
-    admin.type("node1", "mainstay property set maintenance-mode=true && mainstay cib >new.xml")
-    for command in ("systemctl disable --now mainstayd", "systemctl enable --now pacemaker"):
-        for node in lab.hosts:
+    roll_back(lab, admin, (r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1", r"Added\s.*Started"))
+
+
+def roll_back(lab, admin, started):
+    """Follows the manual while the client sends requests. `started`: patterns for the resources in the output of crm_mon."""
+    admin.chapter("Pacemaker takes the cluster over")
+    begin = time.monotonic()
+    maintenance, *check = typed_lines(GUIDE, "Check the configuration with Pacemaker")
+    *replace, start, end_maintenance = typed_lines(GUIDE, "Switch to Pacemaker")
+    admin.type("node1", maintenance)
+    for commands in (check, replace, [start]):
+        for node, command in itertools.product(lab.hosts, commands):
             admin.type(node, command)
-    admin.type_until("node1", "crm_mon -1", expect=r"Online: \[ node1 node2 \]", timeout=120)
-    admin.type("node1", "cibadmin --replace --xml-file new.xml")
-    started = (r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1", r"Added\s.*Started")
-    admin.type_until("node1", "crm_mon -1", expect=started, timeout=120)
-    admin.type("node1", "crm_attribute -t crm_config -n maintenance-mode -v false && crm_resource --wait")
-    admin.type("node1", "crm_mon -1", expect=started, reject=("unmanaged", "maintenance", "Failed"))
+    admin.type_until("node1", "crm_mon -1", expect=(r"Online: \[ node1 node2 \]", *started), timeout=180)
+    admin.type("node1", f"{end_maintenance} && crm_resource --wait")
+    admin.type("node1", "crm_mon -1", expect=started, reject=("unmanaged", "maintenance", "Failed", "Stopped"))
     admin.claim(not lab.client.lost(begin), "no request was lost")
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
+
+
+def roll_back_a_new_cluster(lab, admin):
+    web_cluster.create(admin, list(lab.hosts))
+    lab.client.start(VIP)
+    lab.client.wait_answer(time.monotonic())
+
+    admin.chapter("The check refuses what Pacemaker cannot run, and nothing has stopped")
+    _, save, verify = typed_lines(GUIDE, "Check the configuration with Pacemaker")
+    admin.type("node1", f"{save} && sed -i 's/<resources>/<resources><unknown\\/>/' new.xml && {verify}", code=78)
+
+    # The CIBs of 0.1.0 to 0.3.0 have this feature set, which Debian 12's Pacemaker refuses.
+    admin.type("node1", """mainstay cib | sed '/<cib /s/crm_feature_set="[^"]*"/crm_feature_set="3.16.2"/' >old.xml"""
+                        " && mainstay cib push old.xml && mainstay cib | grep '<cib '", expect="3.16.2")
+    roll_back(lab, admin, (r"VIP\s.*Started node2", r"Web\s.*Started node2"))
+
+
+@pytest.mark.requires("pacemakerd")
+def test_roll_back_a_new_cluster(lab, admin):
+    lab.boot_all()
+    roll_back_a_new_cluster(lab, admin)

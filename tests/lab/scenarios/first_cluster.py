@@ -39,6 +39,7 @@ def follow(admin, page, heading, *states, node="node1"):
     """Runs a section's commands. Each `mainstay status` is repeated until it shows the next of `states`, as arguments of type_until()."""
     pending = list(states)
     for line in typed_lines(page, heading):
+        line = line.replace("apache2", admin.lab.hosts[node].web_unit)
         if line == "mainstay status" and pending:
             admin.type_until(node, line, **pending.pop(0))
         else:
@@ -64,7 +65,7 @@ def make_the_cluster(lab, admin):
             admin.claim(replaced == 1, "with this BMC's address and password")
         admin.type("node1", line)
     output = shown_output(README, "A two-node cluster") + shown_output(GUIDE, "Add resources")
-    follow(admin, GUIDE, "Add resources", {"expect": output})
+    follow(admin, GUIDE, "Add resources", {"expect": [line.replace("apache2", lab.hosts["node1"].web_unit) for line in output]})
 
 
 def recover_from_failures(lab, admin):
