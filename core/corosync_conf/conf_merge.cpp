@@ -42,8 +42,13 @@ void ConfSection::normalize(const std::string& path, Strings& notices) {
   expand_dotted_names(path, notices);
   for (Entry& entry : entries_) {
     const std::string inner_path = path_below(path, entry.name);
-    if (inner_path == "totem.interface.ringnumber" && parse_conf_number(entry.value) != static_cast<std::uint32_t>(link_number())) {
-      notices.push_back(notice(entry.number, formatted("corosync 3 ignores ringnumber, so this interface configures link {}. Use linknumber", link_number())));
+    if (inner_path == "totem.interface.ringnumber" &&
+        parse_conf_number(entry.value) != static_cast<std::uint32_t>(link_number())) {
+      notices.push_back(notice(
+          entry.number,
+          formatted(
+              "corosync 3 ignores ringnumber, so this interface configures link {}. Use linknumber",
+              link_number())));
     }
   }
   merge_repeated(path, notices);
@@ -64,7 +69,10 @@ void ConfSection::expand_dotted_names(const std::string& path, Strings& notices)
       continue;
     }
     if (entry.inner.empty() && !is_text(full) && parse_conf_number(entry.value)) {
-      notices.push_back(notice(entry.number, formatted("corosync ignores a number whose key has a dot. Move {} into its section", entry.name)));
+      notices.push_back(notice(
+          entry.number,
+          formatted("corosync ignores a number whose key has a dot. Move {} into its section",
+                    entry.name)));
       continue;
     }
     const std::string end = entry.line.ends_with('\r') ? "\r" : "";
@@ -72,9 +80,11 @@ void ConfSection::expand_dotted_names(const std::string& path, Strings& notices)
     outer.depth_ = depth_ + 1;
     outer.end_ = indent() + "}" + end;
     Entry inside = std::exchange(entry, {.line = indent() + entry.name.substr(0, dot) + " {" + end,
-                                         .name = entry.name.substr(0, dot), .number = entry.number});
+                                         .name = entry.name.substr(0, dot),
+                                         .number = entry.number});
     inside.name.erase(0, dot + 1);
-    inside.line = outer.indent() + inside.name + (inside.inner.empty() ? ": " + inside.value : " {") + end;
+    inside.line =
+        outer.indent() + inside.name + (inside.inner.empty() ? ": " + inside.value : " {") + end;
     outer.entries_.push_back(std::move(inside));
     entry.inner.push_back(std::move(outer));
   }
@@ -88,9 +98,13 @@ void ConfSection::merge_repeated(const std::string& path, Strings& notices) {
     if (!entry.inner.empty() && is_read_by_mainstay(inner_path) && !is_numbered(inner_path)) {
       ConfSection& section = entry.inner.front();
       const int link = inner_path == "totem.interface" ? section.link_number() : 0;
-      if (const auto [first, is_new] = places.try_emplace({entry.name, link}, merged.size()); !is_new) {
+      if (const auto [first, is_new] = places.try_emplace({entry.name, link}, merged.size());
+          !is_new) {
         Entry& earlier = merged[first->second];
-        notices.push_back(notice(entry.number, formatted("corosync merges this section {} with that of line {}, and the later values apply. Combine the sections", inner_path, earlier.number)));
+        notices.push_back(
+            notice(entry.number, formatted("corosync merges this section {} with that of line {}, "
+                                           "and the later values apply. Combine the sections",
+                                           inner_path, earlier.number)));
         earlier.inner.front().append(std::move(section), inner_path);
         continue;
       }
@@ -102,7 +116,8 @@ void ConfSection::merge_repeated(const std::string& path, Strings& notices) {
 
 /// Each nodelist counts its nodes from 0, so a later one changes the nodes of the first.
 void ConfSection::append(ConfSection&& later, const std::string& path) {
-  const std::vector<ConfSection*> nodes = path == "nodelist" ? sections("node") : std::vector<ConfSection*>();
+  const std::vector<ConfSection*> nodes =
+      path == "nodelist" ? sections("node") : std::vector<ConfSection*>();
   std::size_t place = 0;
   std::vector<Entry> added;
   for (Entry& entry : later.entries_) {

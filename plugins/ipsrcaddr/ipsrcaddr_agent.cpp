@@ -12,6 +12,7 @@
 #include "plugins/ipsrcaddr/settings.h"
 #include "plugins/shared/network/interface_choice.h"
 #include "plugins/shared/network/kernel_watch.h"
+#include "plugins/shared/network/outage.h"
 
 namespace mainstay::ipsrcaddr {
 namespace {
@@ -176,22 +177,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
   }
 
   ActionResult monitor(const ActionContext& context) override {
-    auto prepared = prepare(context);
-    if (auto* result = std::get_if<ActionResult>(&prepared)) {
-      return *result;
-    }
-    auto& target = std::get<Target>(prepared);
-    if (auto complaint = find_subject(context, target)) {
-      return *complaint;
-    }
-    switch (source_of(target)) {
-      case Source::ours:
-        return ActionResult::ok();
-      case Source::another:
-      case Source::none:
-        break;
-    }
-    return ActionResult::not_running();
+    return network::after_the_address(context, look(context));
   }
 
   ActionResult validate_all(const ActionContext& context) override {
@@ -390,6 +376,25 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     network.metric = settings.metric.value_or(
         target.network && settings.table == RT_TABLE_MAIN ? target.network->metric : 0);
     return target.netlink->replace_route(network);
+  }
+
+  ActionResult look(const ActionContext& context) {
+    auto prepared = prepare(context);
+    if (auto* result = std::get_if<ActionResult>(&prepared)) {
+      return *result;
+    }
+    auto& target = std::get<Target>(prepared);
+    if (auto complaint = find_subject(context, target)) {
+      return *complaint;
+    }
+    switch (source_of(target)) {
+      case Source::ours:
+        return ActionResult::ok();
+      case Source::another:
+      case Source::none:
+        break;
+    }
+    return ActionResult::not_running();
   }
 };
 

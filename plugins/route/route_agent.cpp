@@ -118,32 +118,7 @@ class RouteAgent final : public agent::ResourceAgent {
   }
 
   ActionResult monitor(const ActionContext& context) override {
-    auto prepared = prepare(context);
-    if (auto* result = std::get_if<ActionResult>(&prepared)) {
-      return *result;
-    }
-    auto& target = std::get<Target>(prepared);
-    if (context.is_probe() && !target.settings.is_complete) {
-      return ActionResult::not_running();
-    }
-    if (context.is_probe() && is_on_renamed_device(context, target)) {
-      return ActionResult::failed("the route still exists on a device that has been renamed");
-    }
-    const bool askable = target.settings.route.table != 0 && !target.device_is_missing;
-    if (!askable) {
-      return context.is_probe() ? ActionResult::not_running()
-                                : ActionResult::failed(
-                                      "cannot look up the route: the destination is not set or the "
-                                      "device does not exist");
-    }
-    const auto there = is_there(target);
-    if (!there) {
-      return ActionResult::failed(there.error().context);
-    }
-    if (*there && context.is_probe()) {
-      record_device(context, target);
-    }
-    return *there ? ActionResult::ok() : ActionResult::not_running();
+    return network::after_the_address(context, look(context));
   }
 
   ActionResult reload(const ActionContext& context) override { return start(context); }
@@ -316,6 +291,35 @@ class RouteAgent final : public agent::ResourceAgent {
       }
     }
     return std::nullopt;
+  }
+
+  ActionResult look(const ActionContext& context) {
+    auto prepared = prepare(context);
+    if (auto* result = std::get_if<ActionResult>(&prepared)) {
+      return *result;
+    }
+    auto& target = std::get<Target>(prepared);
+    if (context.is_probe() && !target.settings.is_complete) {
+      return ActionResult::not_running();
+    }
+    if (context.is_probe() && is_on_renamed_device(context, target)) {
+      return ActionResult::failed("the route still exists on a device that has been renamed");
+    }
+    const bool askable = target.settings.route.table != 0 && !target.device_is_missing;
+    if (!askable) {
+      return context.is_probe() ? ActionResult::not_running()
+                                : ActionResult::failed(
+                                      "cannot look up the route: the destination is not set or the "
+                                      "device does not exist");
+    }
+    const auto there = is_there(target);
+    if (!there) {
+      return ActionResult::failed(there.error().context);
+    }
+    if (*there && context.is_probe()) {
+      record_device(context, target);
+    }
+    return *there ? ActionResult::ok() : ActionResult::not_running();
   }
 };
 

@@ -17,4 +17,15 @@ void await_network(const agent::ActionContext& context, const std::function<bool
   }
 }
 
+agent::ActionResult after_the_address(const agent::ActionContext& context,
+                                      agent::ActionResult result) {
+  constexpr std::chrono::milliseconds kDelay{250};
+  const bool has_failed =
+      result.code != agent::OcfExitCode::success && result.code != agent::OcfExitCode::declined;
+  if (has_failed && context.interval().count() > 0) {
+    std::this_thread::sleep_for(std::min(kDelay, context.timeout() / 2));
+  }
+  return result;
+}
+
 }  // namespace mainstay::network

@@ -17,4 +17,10 @@ inline constexpr std::chrono::milliseconds kOutageGrace{3'000};
 /// whichever is first. The caller then proceeds, and reports the fault if it persists.
 void await_network(const agent::ActionContext& context, const std::function<bool()>& is_ready);
 
+/// The result of a route's monitor, which is delayed briefly if a recurring monitor has failed. A
+/// network manager removes routes just before their addresses. If the route failed first, the
+/// cluster would restart it without its address, and that start would fail.
+agent::ActionResult after_the_address(const agent::ActionContext& context,
+                                      agent::ActionResult result);
+
 }  // namespace mainstay::network

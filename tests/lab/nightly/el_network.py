@@ -20,6 +20,8 @@ EVENTS = {
     "reapply": "nmcli device reapply eth1",
     "changed reapply": "nmcli connection modify eth1 +ipv4.routes 10.8.$((RANDOM % 250)).0/24 && nmcli device reapply eth1",
     "activation": "nmcli connection up eth1",
+    # The order of an activation, with a gap that is long enough for a recovery of the route alone.
+    "slow removal": f"ip route del {ROUTED} && sleep 0.05 && ip address del {VIP}/24 dev eth1",
 }
 # NetworkManager leaves foreign addresses alone in these.
 HARMLESS = {"reload", "restart", "renewal"}
