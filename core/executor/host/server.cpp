@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
+#include <condition_variable>
 #include <csignal>
 #include <functional>
 #include <mutex>
@@ -95,6 +96,10 @@ std::optional<std::string_view> receive(const UniqueFd& socket, std::vector<char
 
 /// Every idle thread waits in recv and runs what it receives: an action costs one wake-up. There is
 /// always one idle thread, up to the limit, so that new work and the peer's end are noticed.
+///
+/// The kernel wakes the thread that has waited longest, whose memory is least likely to be cached.
+/// The threads that a burst has left are therefore parked. They do not exit, because a service
+/// that one has started may have asked for a signal at the death of its parent.
 class Workers {
  public:
   Workers(const UniqueFd& socket, ActionRunner& runner) : socket_(socket), runner_(runner) {}
@@ -111,13 +116,14 @@ class Workers {
         become_busy();
         const executor::Frame answer = perform(std::move(*run));
         // First: whoever asks again at once must not find everybody busy and get one thread more.
-        become_idle();
+        const bool is_spare = become_idle();
         send_frame(socket_, answer);
         flush_log();
+        park_if(is_spare);
       } else if (const auto* unwatch = std::get_if<executor::UnwatchFrame>(&*frame)) {
         become_busy();
         runner_.unwatch(unwatch->resource);
-        become_idle();
+        park_if(become_idle());
       } else if (const auto* cancel = std::get_if<executor::CancelFrame>(&*frame)) {
         note_cancelled(cancel->id);
       }
@@ -128,16 +134,35 @@ class Workers {
  private:
   void become_busy() {
     const std::lock_guard lock(mutex_);
-    if (--idle_ == 0 && threads_ < kMaxWorkers) {
+    if (--idle_ > 0) {
+      return;
+    }
+    if (parked_ > 0) {
+      --parked_;
+      ++idle_;
+      ++recalled_;
+      recall_.notify_one();
+    } else if (threads_ < kMaxWorkers) {
       ++threads_;
       ++idle_;
       std::thread([this] { work(); }).detach();
     }
   }
 
-  void become_idle() {
+  /// Returns whether enough other threads are idle, so that this one must be parked.
+  bool become_idle() {
     const std::lock_guard lock(mutex_);
-    ++idle_;
+    const bool is_spare = idle_ >= kMaxIdle;
+    ++(is_spare ? parked_ : idle_);
+    return is_spare;
+  }
+
+  void park_if(bool is_spare) {
+    if (is_spare) {
+      std::unique_lock lock(mutex_);
+      recall_.wait(lock, [this] { return recalled_ > 0; });
+      --recalled_;
+    }
   }
 
   /// Another thread may not have begun the action yet, or may have ended it. IDs are never reused,
@@ -192,12 +217,17 @@ class Workers {
     ::_exit(0);
   }
 
+  static constexpr std::size_t kMaxIdle = 3;
+
   const UniqueFd& socket_;
   ActionRunner& runner_;
   const int high_descriptor_ = high_descriptor();
   std::atomic<unsigned> monitors_ = 0;
   std::mutex mutex_;
   std::size_t idle_ = 1;
+  std::size_t parked_ = 0;
+  std::size_t recalled_ = 0;  ///< counted as idle, but still parked
+  std::condition_variable recall_;
   std::size_t threads_ = 1;
   std::set<int> groups_;
   std::set<std::uint64_t> cancelled_;
