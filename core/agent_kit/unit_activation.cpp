@@ -22,10 +22,11 @@ std::optional<Strings> warnings_about_unit(const cib::Document& cib,
   if (!cib::is_one_of(agent.standard, {"systemd", "service"})) {
     return Strings{};
   }
-  const auto shown = run_captured({"timeout", "5", "systemctl", "show",
-                                   "--property=TriggeredBy,UnitFileState", "--", agent.type});
-  constexpr int kTimedOut = 124;
-  if (!shown || shown->exit_status == kTimedOut) {
+  const auto shown = run_process(
+      {.arguments = {"systemctl", "show", "--property=TriggeredBy,UnitFileState", "--", agent.type},
+       .search_path = true,
+       .timeout = Duration{5'000}});
+  if (!shown || shown->timed_out) {
     return std::nullopt;
   }
   Strings warnings;

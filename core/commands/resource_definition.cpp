@@ -82,19 +82,18 @@ int create_resource(const Invocation& invocation) {
   arguments->disabled = invocation.has("disabled");
   arguments->no_default_ops = invocation.has("no-default-ops");
   arguments->force = invocation.force;
-  const auto snapshot = invocation.cib().load();
-  if (!snapshot) {
-    return print_error(snapshot.error());
-  }
   const auto name = invocation.agents().complete(arguments->agent);
-  if (!name) {
-    return print_error(name.error());
+  if (name) {
+    invocation.agents().look_ahead(*name, arguments->parameters);
+  }
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot || !name) {
+    return print_error(snapshot ? name.error() : snapshot.error());
   }
   if (name->text() != arguments->agent) {
     print_notice("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent +
                  "')");
   }
-  invocation.agents().look_ahead(*name, arguments->parameters);
   const Strings warnings =
       invocation.cib().is_file() ? Strings{} : unit_activation_warnings(snapshot->cib, *name);
   const auto info = described(invocation, *name, arguments->parameters);
