@@ -8,6 +8,7 @@ import pytest
 
 from harness.manual import typed_lines
 from harness.process import call
+from nightly.take_over import switch_to_pacemaker
 
 GUIDE = "docs/migrating-from-pacemaker.md"
 VIP = "192.168.56.10"
@@ -84,17 +85,7 @@ def take_over(lab, admin):
     admin.type_until("node1", status, expect=(rf"VIP\s.*Started {home}$", r"Started: \[ node1 node2 \]"))
 
     admin.chapter("And back")
-    freeze, save, stop, start, load, unfreeze = typed_lines(GUIDE, "Roll back to Pacemaker")
-    admin.type("node1", freeze)
-    admin.type("node1", save)
-    for node in lab.hosts:
-        admin.type(node, stop)
-    for node in lab.hosts:
-        admin.type(node, start)
-    admin.type_until("node1", "crm_mon -1", expect=r"Online: \[ node1 node2 \]", timeout=120)
-    admin.type("node1", load)
-    admin.type_until("node1", "crm_mon -1", expect=rf"VIP.*Started {home} \(.*(unmanaged|maintenance)")
-    admin.type("node1", unfreeze)
+    switch_to_pacemaker(lab, admin, [rf"VIP.*Started {home} \(.*(unmanaged|maintenance)"])
     admin.type_until("node1", "crm_mon -1", expect=rf"VIP.*Started {home}$")
     admin.type_until(home, f"ip addr add 127.0.0.9/8 dev lo 2>&-; grep 127.0.0.9/ {changes}")
     admin.type(home, f"grep {VIP}/ {changes}", code=1)

@@ -58,7 +58,7 @@ class Node:
         """Only the script produces a failure."""
         self.await_skipping()
         self.type(command)
-        self.until("mainstay status", expect=rf"\* S\b.*monitor on node1.*{verdict}")
+        self.until("mainstay status", expect=rf"\* S\b.*(monitor|stop) on node1.*({verdict})")
         self.type(repair)
         self.settle()
         self.type("mainstay resource cleanup S")
@@ -97,7 +97,9 @@ def test_pgsql(node):
     node.create(PGSQL, "op monitor interval=1s timeout=4s")
     node.fails_after(f"kill -KILL {pid_of(PGSQL)}", "not running")
     freeze(node, PGSQL)
-    node.fails_after("mv /usr/lib/postgresql/15/bin/pg_ctl /root/", "not running", "mv /root/pg_ctl /usr/lib/postgresql/15/bin/")
+    # Newer scripts report the missing program, and then fail to stop.
+    node.fails_after("mv /usr/lib/postgresql/15/bin/pg_ctl /root/", "not running|not installed",
+                     "mv /root/pg_ctl /usr/lib/postgresql/15/bin/")
 
 
 def test_pgsql_with_monitor_user_and_query(node):

@@ -64,10 +64,8 @@ def test_take_over(lab, admin):
     roll_back(lab, admin, (r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1", r"Added\s.*Started"))
 
 
-def roll_back(lab, admin, started):
-    """Follows the manual while the client sends requests. `started`: patterns for the resources in the output of crm_mon."""
-    admin.chapter("Pacemaker takes the cluster over")
-    begin = time.monotonic()
+def switch_to_pacemaker(lab, admin, started):
+    """Follows the manual's rollback. `started`: patterns for the resources in the output of crm_mon."""
     maintenance, *check = typed_lines(GUIDE, "Check the configuration with Pacemaker")
     *replace, start, end_maintenance = typed_lines(GUIDE, "Switch to Pacemaker")
     admin.type("node1", maintenance)
@@ -76,6 +74,13 @@ def roll_back(lab, admin, started):
             admin.type(node, command)
     admin.type_until("node1", "crm_mon -1", expect=(r"Online: \[ node1 node2 \]", *started), timeout=180)
     admin.type("node1", f"{end_maintenance} && crm_resource --wait")
+
+
+def roll_back(lab, admin, started):
+    """The client must be sending requests."""
+    admin.chapter("Pacemaker takes the cluster over")
+    begin = time.monotonic()
+    switch_to_pacemaker(lab, admin, started)
     admin.type("node1", "crm_mon -1", expect=started, reject=("unmanaged", "maintenance", "Failed", "Stopped"))
     admin.claim(not lab.client.lost(begin), "no request was lost")
     admin.claim(not lab.bmcs.switched, "no node was fenced")
