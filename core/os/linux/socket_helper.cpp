@@ -149,8 +149,8 @@ class HelperState : public std::enable_shared_from_this<HelperState> {
     if (std::exchange(is_open_, false)) {
       ::kill(-pid_, SIGKILL);
       cgroup_.reset();
+      exit_limit_.cancel();
       boost::system::error_code ignored;
-      exit_limit_.cancel(ignored);
       static_cast<void>(socket_.close(ignored));
     }
   }
