@@ -26,7 +26,7 @@ Status LinkProcess::start() {
     return fail(Errc::limit_exceeded,
                 "cannot create a socket for mainstay-remote-link. Check the limit of open files");
   }
-  ipc::FrameSocket::Socket ours(io_, {}, ends[0]);
+  ipc::FrameSocket::Socket ours(io_, boost::asio::local::stream_protocol(), ends[0]);
   const UniqueFd theirs(ends[1]);
   Result<os::Child> child = os::spawn({program_}, {{theirs.get(), PipeFrame::kDescriptor}});
   if (!child) {

@@ -47,7 +47,9 @@ class Dialer {
       : io_(io),
         ticker_(io),
         pipe_(std::make_shared<ipc::FrameSocket>(
-            ipc::FrameSocket::Socket(io, {}, PipeFrame::kDescriptor), PipeFrame::kMaxSize)) {
+            ipc::FrameSocket::Socket(io, boost::asio::local::stream_protocol(),
+                                     PipeFrame::kDescriptor),
+            PipeFrame::kMaxSize)) {
     pipe_->start(
         {.on_frame = [this](const std::string& frame) { perform(PipeFrame::decode(frame)); },
          .on_end = [this] { io_.stop(); }});

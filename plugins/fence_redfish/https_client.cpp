@@ -41,7 +41,9 @@ Status HttpsClient::connect(Clock::time_point deadline) {
   http::TlsConnection& tls = connection_.emplace(std::move(*socket), *context);
   if (server_.verifies_certificate) {
     SSL_set_verify(tls.ssl(), SSL_VERIFY_PEER, nullptr);
-    if (SSL_set1_host(tls.ssl(), server_.host.c_str()) != 1) {  // It also takes an IP address.
+    X509_VERIFY_PARAM* const expected = SSL_get0_param(tls.ssl());
+    if (X509_VERIFY_PARAM_set1_ip_asc(expected, server_.host.c_str()) != 1 &&
+        X509_VERIFY_PARAM_set1_host(expected, server_.host.c_str(), 0) != 1) {
       return fail(Errc::unavailable, "cannot set up TLS");
     }
   }

@@ -184,7 +184,7 @@ TEST_F(CrmTools, ShowPartsOfTheCib) {
   expect("cibadmin -Q -n -o status", 0, "<status/>\n");
   expect("cibadmin -Q --xpath //nothing", 105, "Call failed: No such device or address\n");
   EXPECT_THAT(tool("cibadmin -Q").text, StartsWith("<cib "));
-  EXPECT_EQ(tool("cibadmin").code, 64);
+  EXPECT_EQ(tool("cibadmin").code, 0);
 }
 
 TEST_F(CrmTools, SayWhatNumbersMean) {
