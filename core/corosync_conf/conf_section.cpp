@@ -155,9 +155,9 @@ std::vector<ConfSection*> ConfSection::sections(std::string_view name) {
 }
 
 const ConfSection& ConfSection::at(std::string_view name) const {
-  static const ConfSection kEmpty;
+  static const ConfSection empty;
   const auto known = sections(name);
-  return known.empty() ? kEmpty : *known.back();
+  return known.empty() ? empty : *known.back();
 }
 
 ConfSection& ConfSection::section(const std::string& name) {

@@ -33,7 +33,7 @@ def monitor(names, address):
                 bmc.stdout.readline()
                 answer = subprocess.run([f"{BUILD}/tests/agent_driver", f"{BUILD}/bin/mainstay-agent-host", directory], check=True,
                                         input=json.dumps(request) + "\n", stdout=subprocess.PIPE, text=True,
-                                        env={**os.environ, "SSL_CERT_FILE": f"{directory}/certificate.pem"}).stdout
+                                        env={"PATH": os.environ["PATH"], "SSL_CERT_FILE": f"{directory}/certificate.pem"}).stdout
             finally:
                 bmc.kill()
     return json.loads(answer)
@@ -48,8 +48,8 @@ class Certificate(unittest.TestCase):
     def test_other_name_or_address(self):
         for names, address in (("DNS:other", "localhost"), ("IP:127.0.0.2", "127.0.0.1"), ("DNS:localhost", "127.0.0.1")):
             answer = monitor(names, address)
-            self.assertEqual((answer["code"], answer["note"]), (1, ""), answer)
-            self.assertIn("certificate", answer["reason"])
+            self.assertNotEqual(answer["code"], 0, answer)
+            self.assertIn("certificate verify failed", answer["note"] + answer["reason"])
 
 
 if __name__ == "__main__":

@@ -38,7 +38,6 @@ class HelperState : public std::enable_shared_from_this<HelperState> {
         cgroup_(std::move(cgroup)),
         socket_(io, socket.release()),
         exit_(io, child.pidfd.release()),
-        exit_limit_(io),
         listener_(std::move(listener)),
         buffer_(buffer_size) {}
 
@@ -72,8 +71,7 @@ class HelperState : public std::enable_shared_from_this<HelperState> {
       return;
     }
     ::kill(pid_, SIGKILL);
-    exit_limit_.expires_after(kExitLimit);
-    exit_limit_.async_wait(while_open([this] {
+    exit_limit_.emplace(exit_.get_executor(), kExitLimit).async_wait(while_open([this] {
       if (!has_exited(Duration{0})) {
         close();
         listener_.on_exit({});
@@ -149,7 +147,7 @@ class HelperState : public std::enable_shared_from_this<HelperState> {
     if (std::exchange(is_open_, false)) {
       ::kill(-pid_, SIGKILL);
       cgroup_.reset();
-      exit_limit_.cancel();
+      exit_limit_.reset();
       boost::system::error_code ignored;
       static_cast<void>(socket_.close(ignored));
     }
@@ -168,7 +166,7 @@ class HelperState : public std::enable_shared_from_this<HelperState> {
   std::unique_ptr<HostCgroup> cgroup_;
   Descriptor socket_;
   Descriptor exit_;
-  boost::asio::steady_timer exit_limit_;
+  std::optional<boost::asio::steady_timer> exit_limit_;
   Helper::Listener listener_;
   std::vector<char> buffer_;
   bool is_open_ = true;
