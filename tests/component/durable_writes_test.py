@@ -14,6 +14,7 @@ from pathlib import Path
 import sync_trace
 
 ORDERS = Path(__file__).resolve().parents[2] / "core/hosts/orders.sh"
+os.environ["SBD_SETTINGS"] = "/etc/default/sbd"  # mainstay sets it before the text of orders.sh.
 WATCHED = ("/etc", "/var/lib")
 STORE = "/var/lib/mainstay/cib"
 KNOWN_HOSTS = "/var/lib/mainstay/known-hosts"
