@@ -48,6 +48,10 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "enable-startup-probes", Kind::boolean, "true", kScheduler,
      "Whether the cluster probes a node that joins, to find resources that are already active on "
      "it"},
+    {kCluster, "fence-reaction", Kind::fence_reaction, "stop", kController,
+     "Reaction of a node that is still running when it is notified of its own fencing. With "
+     "'stop', the node stops its resources and leaves the cluster. With 'panic', it resets itself "
+     "immediately"},
     {kCluster, "fence-remote-without-quorum", Kind::boolean, "false", kScheduler,
      "Whether a partition without quorum "
      "may fence remote nodes"},
@@ -64,11 +68,6 @@ constexpr auto kOptions = std::to_array<Option>({
      "Number of failed attempts to fence a node after which the cluster pauses between further "
      "attempts. The cluster never stops retrying",
      "stonith-max-attempts"},
-    {kCluster, "fencing-reaction", Kind::fence_reaction, "stop", kController,
-     "Reaction of a node that is still running when it is notified of its own fencing. With "
-     "'stop', the node stops its resources and leaves the cluster. With 'panic', it resets itself "
-     "immediately",
-     "fence-reaction"},
     {kCluster, "fencing-timeout", Kind::time, "60s", kScheduler,
      "Timeout for fencing a node. A fence device can override it with pcmk_reboot_timeout or "
      "pcmk_off_timeout",

@@ -14,6 +14,23 @@
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli::crm {
+namespace {
+
+/// Returns false if `word` is no version option. Clients read the version to know what to expect.
+bool print_version(std::string_view word) {
+  if (word == "-$" || word == "--version") {
+    print_to(stdout, "Pacemaker {}\n", pacemaker_version().release);
+    return true;
+  }
+  if (word == "-!" || word == "--extended-version") {
+    print_to(stdout, "Pacemaker {} (Build: mainstay): {}\n", pacemaker_version().release,
+             join(pacemaker_features(), " "));
+    return true;
+  }
+  return false;
+}
+
+}  // namespace
 
 std::string environment(const char* variable) {
   const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): one thread
@@ -102,12 +119,10 @@ int Run::end(int code) {
 }
 
 std::optional<int> Run::parse(int argc, char** argv) {
-  // Clients read the version to know what they may expect. No tool has these options, so a command
-  // line that can be read has them only as values.
-  const auto has = [&](std::string_view option, std::string_view other) {
-    return std::any_of(argv + 1, argv + argc,
-                       [&](const char* word) { return word == option || word == other; });
-  };
+  // A tool with operands would take "-!" for one.
+  if (argc > 1 && print_version(argv[1])) {  // NOLINT(*-pointer-arithmetic)
+    return kOk;
+  }
   request_ = join({argv, argv + argc}, " ");
   const auto stop = command_line_.read({argv + 1, argv + argc});
   if (!stop) {
@@ -116,16 +131,8 @@ std::optional<int> Run::parse(int argc, char** argv) {
     }
     return std::nullopt;
   }
-  if (stop->served) {
-    return kOk;
-  }
-  if (has("-$", "--version")) {
-    print_to(stdout, "Pacemaker {}\n", pacemaker_version().release);
-    return kOk;
-  }
-  if (has("-!", "--extended-version")) {
-    print_to(stdout, "Pacemaker {} (Build: mainstay): {}\n", pacemaker_version().release,
-             join(pacemaker_features(), " "));
+  // No grammar has the version options, so a command line that can be read has them only as values.
+  if (stop->served || std::any_of(argv + 1, argv + argc, print_version)) {
     return kOk;
   }
   print_to(stderr, "{}: {}\n", program(), stop->fault);

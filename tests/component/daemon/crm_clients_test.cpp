@@ -50,6 +50,7 @@ TEST_F(CrmClients, OfferTheVersionThatThePackageProvides) {
 TEST_F(CrmClients, PrintTheVersionAfterAnotherOption) {
   EXPECT_EQ(output("crmadmin -t 100ms --version"), "Pacemaker 2.1.5\n");
   EXPECT_EQ(output("crm_mon -1 '-$'"), "Pacemaker 2.1.5\n");
+  EXPECT_THAT(output("crm_resource '-!'"), StartsWith("Pacemaker 2.1.5 (Build: "));
   EXPECT_EQ(output("crm_attribute -n note --update=--version"), "");
 }
 
