@@ -68,6 +68,10 @@ constexpr auto kOptions = std::to_array<Option>({
      "Number of failed attempts to fence a node after which the cluster pauses between further "
      "attempts. The cluster never stops retrying",
      "stonith-max-attempts"},
+    // Not an entry with an older name, because released listings have fence-reaction as its own.
+    {kCluster, "fencing-reaction", Kind::fence_reaction, "stop", kController,
+     "The name of fence-reaction since Pacemaker 3.0.2. The node resets itself if either is "
+     "'panic'"},
     {kCluster, "fencing-timeout", Kind::time, "60s", kScheduler,
      "Timeout for fencing a node. A fence device can override it with pcmk_reboot_timeout or "
      "pcmk_off_timeout",

@@ -258,7 +258,8 @@ void Departure::leave(const std::string& why_early) {
 }
 
 void Departure::react_to_own_fencing() {
-  const bool panics = cib::cluster_option(node_.cib(), "fencing-reaction") == "panic";
+  const bool panics = cib::cluster_option(node_.cib(), "fence-reaction") == "panic" ||
+                      cib::cluster_option(node_.cib(), "fencing-reaction") == "panic";
   node_.note(
       LogLevel::error, "self_fenced",
       "this node was fenced but is still running. Reboot it. If the fence device should have "

@@ -25,6 +25,7 @@ OMITTED = {
     ("cluster", "enable-startup-probes"): UNSAFE,
     ("cluster", "startup-fencing"): UNSAFE,
     ("cluster", "fencing-watchdog-timeout"): "containers have no watchdog; see nightly/watchdog.py",
+    ("cluster", "fence-reaction"): "a container must not panic the kernel",
     ("cluster", "fencing-reaction"): "a container must not panic the kernel",
     ("cluster", "fencing-action"): STAYS_DOWN,
     ("cluster", "stop-all-resources"): STAYS_DOWN,
