@@ -13,7 +13,6 @@
 #include <pugixml.hpp>
 
 #include "core/agent/fence_call.h"
-#include "core/agent_kit/test_host.h"
 #include "core/base/secrets.h"
 #include "core/cib/duration.h"
 #include "core/cib_edit/cib_index.h"
@@ -84,6 +83,11 @@ Strings host_command(Strings arguments, AgentOutput output) {
   return arguments;
 }
 
+bool requires_script(const conformance::Step& step) {
+  const auto implementation = step.meta.find("agent-implementation");
+  return implementation != step.meta.end() && implementation->second == "shell";
+}
+
 /// The file of the plugin for the step; empty for the script. The script of a fence agent supports
 /// more actions than its plugin, so it is preferred.
 Result<std::string> plugin_for(const Invocation& invocation, const model::AgentName& agent,
@@ -91,46 +95,64 @@ Result<std::string> plugin_for(const Invocation& invocation, const model::AgentN
   if (agent.standard == "stonith" && executor::has_script(system_files(), {}, agent)) {
     return std::string();
   }
-  const auto implementation = step.meta.find("agent-implementation");
-  const bool is_script = implementation != step.meta.end() && implementation->second == "shell";
-  return invocation.agents().plugin_for(agent, step.parameters, is_script);
+  return invocation.agents().plugin_for(agent, step.parameters, requires_script(step));
 }
 
-/// `fresh`: the cluster does not have the resource yet, so that this host may look around for what
-/// is in its way.
+/// A plugin then also looks on this host for obstacles, such as an address that is in use.
+conformance::Step with_surroundings(conformance::Step step) {
+  if (::geteuid() == 0) {
+    step.parameters.try_emplace("OCF_CHECK_LEVEL", "10");
+  }
+  return step;
+}
+
+/// Runs the plugin or the script. `fresh`: the cluster does not have the resource yet.
 Result<conformance::Answer> ask(const Invocation& invocation, const model::AgentName& agent,
-                                const conformance::Step& step, bool fresh, bool scripts,
+                                const conformance::Step& step, bool fresh,
                                 AgentOutput output = AgentOutput::errors) {
   const auto plugin = plugin_for(invocation, agent, step);
   if (!plugin) {
     return plugin.error();
   }
-  conformance::Answer answer{.fault = "the agent is a script"};
   if (!plugin->empty()) {
-    conformance::Step thorough = step;
-    if (fresh && ::geteuid() == 0) {
-      thorough.parameters.try_emplace("OCF_CHECK_LEVEL", "10");
+    auto answers = TestHost(agent, host_command({"--plugin", *plugin}, output), kGrace)
+                       .run({fresh ? with_surroundings(step) : step});
+    if (answers.front().fault.empty()) {  // Otherwise the plugin leaves the action to the script.
+      return std::move(answers.front());
     }
-    answer = TestHost(agent, host_command({"--plugin", *plugin}, output), kGrace)
-                 .run({thorough})
-                 .front();
   }
-  // Also where the plugin leaves these parameters to the script.
-  if (!answer.fault.empty() && scripts) {
-    answer = TestHost(agent, host_command({"--shell"}, output), kGrace).run({step}).front();
+  return TestHost(agent, host_command({"--shell"}, output), kGrace).run({step}).front();
+}
+
+std::unique_ptr<TestHost> plugin_host(const model::AgentName& agent, const Options& parameters) {
+  return std::make_unique<TestHost>(
+      agent,
+      host_command({"--agent", agent.text(), parameters_option(parameters)}, AgentOutput::errors),
+      kGrace);
+}
+
+/// The answer has a fault if the cluster would run the script.
+conformance::Answer ask_plugin(const model::AgentName& agent, const conformance::Step& step,
+                               bool fresh, TestHost* started) {
+  if (requires_script(step)) {
+    return {.fault = "the agent is a script"};
   }
-  return answer;
+  const auto own = started == nullptr ? plugin_host(agent, step.parameters) : nullptr;
+  return (own ? *own : *started).run({fresh ? with_surroundings(step) : step}).front();
 }
 
 /// None if the agent found no problem, or was not run.
 Result<std::optional<Complaint>> problem_of(const Invocation& invocation, const cib::Document& cib,
-                                            const std::string& id, bool fresh, bool scripts) {
+                                            const std::string& id, bool fresh, bool scripts,
+                                            TestHost* started = nullptr) {
   const auto command_args = validation_step(cib, id, "validate-all");
   const bool fences = command_args && command_args->first.standard == "stonith";
   if (!command_args || (command_args->first.standard != "ocf" && !(fences && scripts))) {
     return std::optional<Complaint>();
   }
-  const auto answer = ask(invocation, command_args->first, command_args->second, fresh, scripts);
+  const auto& [agent, step] = *command_args;
+  const auto answer =
+      scripts ? ask(invocation, agent, step, fresh) : ask_plugin(agent, step, fresh, started);
   if (!answer) {
     return answer.error();
   }
@@ -197,8 +219,7 @@ Options validation_errors(const Invocation& invocation, const cib::Document& cib
     if ((resource.agent.standard == "ocf" || resource.agent.standard == "stonith") &&
         ids.erase(resource.base) > 0) {
       conformance::Step step = step_for(*state, resource, "validate-all");
-      const auto implementation = step.meta.find("agent-implementation");
-      Strings route = {implementation == step.meta.end() ? "" : implementation->second};
+      Strings route = {requires_script(step) ? "shell" : ""};
       for (const auto& [name, value] : step.parameters) {
         route.push_back(name);
       }
@@ -252,10 +273,9 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
                                      const std::string& id, const std::string& action,
                                      AgentOutput output) {
   const auto command_args = validation_step(cib, id, action);
-  return command_args
-             ? ask(invocation, command_args->first, command_args->second, false, true, output)
-             : Result<conformance::Answer>(
-                   fail(Errc::not_found, "unable to find a primitive resource: " + id));
+  return command_args ? ask(invocation, command_args->first, command_args->second, false, output)
+                      : Result<conformance::Answer>(
+                            fail(Errc::not_found, "unable to find a primitive resource: " + id));
 }
 
 Result<conformance::Answer> query_device_here(const fencing::Device& device,
@@ -269,18 +289,30 @@ Result<conformance::Answer> query_device_here(const fencing::Device& device,
   step.meta = {request.meta.begin(), request.meta.end()};
   step.meta.insert(meta.begin(), meta.end());
   const Invocation invocation;
-  return ask(invocation, device.agent, step, false, true);
+  return ask(invocation, device.agent, step, false);
+}
+
+std::unique_ptr<TestHost> start_validation_host(const Invocation& invocation,
+                                                const model::AgentName& agent,
+                                                const Options& parameters) {
+  if (agent.standard != "ocf" || invocation.has("agent-validation")) {
+    return nullptr;
+  }
+  auto host = plugin_host(agent, parameters);
+  host->start();
+  return host;
 }
 
 Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
-                                const cib::Change& edits, const std::string& id) {
+                                const cib::Change& edits, const std::string& id,
+                                TestHost* started) {
   cib::Document after = cib;
   if (!after.apply(edits, {}, wall_now()) || !cib_edit::check_instance_limits(cib, after)) {
     return Strings{};  // Applying the change reports the error.
   }
   const bool fresh = !cib_edit::find_resource(cib, id);
   const bool scripts = invocation.has("agent-validation");
-  const auto problem = problem_of(invocation, after, id, fresh, scripts);
+  const auto problem = problem_of(invocation, after, id, fresh, scripts, started);
   const std::string output = "Validation result from agent";
   if (!problem) {
     return scripts ? Strings{output + ": " + problem.error().context} : Strings{};

@@ -3,9 +3,11 @@
 // process on this host.
 #pragma once
 
+#include <memory>
 #include <set>
 #include <string>
 
+#include "core/agent_kit/test_host.h"
 #include "core/agent_kit/verdict.h"
 #include "core/cib/document.h"
 #include "core/client/invocation.h"
@@ -13,13 +15,20 @@
 
 namespace mainstay::cli {
 
+/// Starts the agent host for judged_by_agent() of a new resource. Its start takes longer than the
+/// validation, so the command does other work meanwhile. Null if judged_by_agent() needs none.
+std::unique_ptr<TestHost> start_validation_host(const Invocation& invocation,
+                                                const model::AgentName& agent,
+                                                const Options& parameters);
+
 /// The agent's objections to the change, as warnings or as the error. A configuration that the
 /// agent reports as wrong is refused, because the resource would be banned from all nodes. With
 /// --agent-validation every objection counts, and scripts also run, although many object to things
 /// that only do not exist yet. --force turns all of them into warnings, as does an error that
 /// existed before the change.
 Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
-                                const cib::Change& edits, const std::string& id);
+                                const cib::Change& edits, const std::string& id,
+                                TestHost* started = nullptr);
 
 /// The errors for which judged_by_agent() would refuse, by the ID of the primitive. Resources with
 /// the same agent and parameter names share one agent host.

@@ -110,6 +110,30 @@ class TestHost::Reactor {
     return answers;
   }
 
+  void start() {
+    if (process_) {
+      return;
+    }
+    ready_ = false;
+    gone_ = false;
+    fault_.clear();
+    auto started = executor::HostProcess::start(
+        linux_.parts().processes, {arguments_},
+        {.on_frame = [this](const executor::Frame& frame) { on_frame(frame); },
+         .on_gone =
+             [this](const std::string& fault) {
+               gone_ = true;
+               if (fault_.empty()) {
+                 fault_ = "the agent host exited (" + fault + ")";
+               }
+             }});
+    if (started) {
+      process_.emplace(std::move(*started));
+    } else {
+      fault_ = started.error().context;
+    }
+  }
+
   void end() {
     process_.reset();
     running_.clear();
@@ -149,26 +173,7 @@ class TestHost::Reactor {
 
   /// Empty if there is a host that can be used.
   std::string be_ready() {
-    if (process_) {
-      return {};
-    }
-    ready_ = false;
-    gone_ = false;
-    fault_.clear();
-    auto started = executor::HostProcess::start(
-        linux_.parts().processes, {arguments_},
-        {.on_frame = [this](const executor::Frame& frame) { on_frame(frame); },
-         .on_gone =
-             [this](const std::string& fault) {
-               gone_ = true;
-               if (fault_.empty()) {
-                 fault_ = "the agent host exited (" + fault + ")";
-               }
-             }});
-    if (!started) {
-      return started.error().context;
-    }
-    process_.emplace(std::move(*started));
+    start();
     wait(os::steady_now() + kReadyLimit, [this] { return ready_ || !process_; });
     if (!ready_ && process_) {
       process_.reset();
@@ -228,6 +233,10 @@ class TestHost::Reactor {
 TestHost::TestHost(model::AgentName agent, std::vector<std::string> arguments, Duration grace)
     : reactor_(std::make_unique<Reactor>(std::move(agent), std::move(arguments), grace)) {}
 TestHost::~TestHost() = default;
+
+void TestHost::start() {
+  reactor_->start();
+}
 
 std::vector<conformance::Answer> TestHost::run(const std::vector<conformance::Step>& steps) {
   return reactor_->run(steps);

@@ -23,6 +23,8 @@ class TestHost {
   TestHost(const TestHost&) = delete;
   TestHost& operator=(const TestHost&) = delete;
 
+  /// Starts the host without waiting for it. run() reports a failure.
+  void start();
   /// Runs the steps at the same time, in a new host if there is none. One answer for each.
   std::vector<conformance::Answer> run(const std::vector<conformance::Step>& steps);
   /// Runs a step in another host, as a change that this host does not cause.

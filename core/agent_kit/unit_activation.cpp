@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/agent_kit/unit_activation.h"
 
+#include <algorithm>
 #include <iterator>
 #include <set>
 #include <sstream>
@@ -8,49 +9,50 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/process.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/unit_triggers.h"
 
 namespace mainstay::cli {
-namespace {
 
-/// Nothing if systemd does not respond.
-std::optional<Strings> warnings_about_unit(const cib::Document& cib,
-                                           const model::AgentName& agent) {
+UnitActivation::UnitActivation(const model::AgentName& agent) : unit_(agent.type) {
   if (!cib::is_one_of(agent.standard, {"systemd", "service"})) {
-    return Strings{};
+    return;
   }
-  const auto shown = run_process(
-      {.arguments = {"systemctl", "show", "--property=TriggeredBy,UnitFileState", "--", agent.type},
+  auto started = Process::start(
+      {.arguments = {"systemctl", "show", "--property=TriggeredBy,UnitFileState", "--", unit_},
        .search_path = true,
        .timeout = Duration{5'000}});
-  if (!shown || shown->timed_out) {
-    return std::nullopt;
+  if (started) {
+    query_.emplace(std::move(*started));
   }
+}
+
+const ProcessResult& UnitActivation::wait() {
+  if (query_) {
+    result_ = query_->wait();
+    query_.reset();
+  }
+  return result_;
+}
+
+Strings UnitActivation::warnings(const cib::Document& cib) {
   Strings warnings;
-  std::istringstream lines(shown->output);
+  std::istringstream lines(wait().output);
   for (std::string line; std::getline(lines, line);) {
     if (line == "UnitFileState=enabled") {
       warnings.push_back(
           formatted("the unit {0} is enabled on this node, so systemd starts it at boot, outside "
                     "the cluster's control. On every node, run: systemctl disable {0}",
-                    agent.type));
+                    unit_));
     } else if (line.starts_with("TriggeredBy=")) {
       std::istringstream units(line.substr(line.find('=') + 1));
-      const Strings found = cib_edit::unmanaged_triggers(
-          cib, agent.type, {std::istream_iterator<std::string>(units), {}});
+      const Strings found =
+          cib_edit::unmanaged_triggers(cib, unit_, {std::istream_iterator<std::string>(units), {}});
       warnings.insert(warnings.end(), found.begin(), found.end());
     }
   }
   return warnings;
-}
-
-}  // namespace
-
-Strings unit_activation_warnings(const cib::Document& cib, const model::AgentName& agent) {
-  return warnings_about_unit(cib, agent).value_or(Strings{});
 }
 
 Strings unit_activation_warnings(const cib::Document& cib) {
@@ -62,11 +64,11 @@ Strings unit_activation_warnings(const cib::Document& cib) {
   }
   Strings all;
   for (const model::AgentName& agent : agents) {
-    const auto warnings = warnings_about_unit(cib, agent);
-    if (!warnings) {
+    UnitActivation unit(agent);
+    if (unit.has_timed_out()) {
       break;
     }
-    all.insert(all.end(), warnings->begin(), warnings->end());
+    std::ranges::copy(unit.warnings(cib), std::back_inserter(all));
   }
   return all;
 }

@@ -2,7 +2,6 @@
 #include "core/client/agent_descriptions.h"
 
 #include <algorithm>
-#include <optional>
 #include <sstream>
 
 #include "core/base/format.h"
@@ -44,52 +43,12 @@ Result<executor::Catalog> catalog_of(const Result<ProcessResult>& ended) {
 
 }  // namespace
 
-class AgentDescriptions::Started {
- public:
-  explicit Started(Process process) : process_(std::move(process)) {}
-  ~Started() { result(); }
-  Started(const Started&) = delete;
-  Started& operator=(const Started&) = delete;
-
-  const ProcessResult& result() { return result_ ? *result_ : result_.emplace(process_.wait()); }
-
- private:
-  Process process_;
-  std::optional<ProcessResult> result_;
-};
-
-Strings AgentDescriptions::describe_command(const model::AgentName& name,
-                                            const Options* parameters) const {
-  Strings command = {program_, "--describe", name.text()};
-  if (parameters != nullptr && name.standard == "ocf") {
-    Strings names;
-    for (const auto& [parameter, value] : *parameters) {
-      names.push_back(parameter);
-    }
-    command.push_back("--parameters=" + join(names, ","));
+std::string parameters_option(const Options& parameters) {
+  Strings names;
+  for (const auto& [name, value] : parameters) {
+    names.push_back(name);
   }
-  return command;
-}
-
-Strings AgentDescriptions::catalog_command(const model::AgentName& name) const {
-  return {program_, "--agent", name.text(), "--catalog"};
-}
-
-void AgentDescriptions::look_ahead(const model::AgentName& name, const Options& parameters) {
-  const auto start = [this](const Strings& command) {
-    if (auto process = Process::start({.arguments = command})) {
-      started_[command] = std::make_shared<Started>(std::move(*process));
-    }
-  };
-  start(describe_command(name, &parameters));
-  if (name.standard == "ocf") {  // Only these are validated by default.
-    start(catalog_command(name));
-  }
-}
-
-Result<ProcessResult> AgentDescriptions::run(const Strings& command) const {
-  const auto found = started_.find(command);
-  return found == started_.end() ? run_captured(command) : found->second->result();
+  return "--parameters=" + join(names, ",");
 }
 
 Result<std::vector<std::string>> AgentDescriptions::list(std::string_view wanted) const {
@@ -120,7 +79,11 @@ Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& nam
 
 Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& name,
                                                      const Options* parameters) const {
-  auto ended = run(describe_command(name, parameters));
+  Strings command = {program_, "--describe", name.text()};
+  if (parameters != nullptr) {
+    command.push_back(parameters_option(*parameters));
+  }
+  auto ended = run_captured(command);
   if (!ended) {
     return within(blame(name), ended.error());
   }
@@ -144,7 +107,7 @@ Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& nam
 
 Strings AgentDescriptions::untested_scripts(const Strings& agents) const {
   Strings notices;
-  const executor::Catalog catalog = catalog_of(run({program_, "--catalog"})).value_or({});
+  const executor::Catalog catalog = catalog_of(run_captured({program_, "--catalog"})).value_or({});
   for (const executor::NativeAgent& plugin : catalog.agents) {
     const model::AgentName name{plugin.standard, plugin.provider, plugin.type};
     if (!plugin.script_notice.empty() && std::ranges::count(agents, name.text()) > 0) {
@@ -156,7 +119,7 @@ Strings AgentDescriptions::untested_scripts(const Strings& agents) const {
 
 Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
                                                   const Options& parameters, bool script) const {
-  const auto catalog = catalog_of(run(catalog_command(name)));
+  const auto catalog = catalog_of(run_captured({program_, "--agent", name.text(), "--catalog"}));
   if (!catalog) {
     return catalog.error();
   }

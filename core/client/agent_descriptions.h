@@ -2,18 +2,18 @@
 // The installed agents and their metadata, from mainstay-agent-host.
 #pragma once
 
-#include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "core/agent/agent_info.h"
-#include "core/base/process.h"
 #include "core/base/result.h"
 #include "core/base/words.h"
 #include "core/model/agent_name.h"
 
 namespace mainstay::cli {
+
+/// The option that tells mainstay-agent-host the names of a resource's parameters.
+std::string parameters_option(const Options& parameters);
 
 class AgentDescriptions {
  public:
@@ -34,23 +34,14 @@ class AgentDescriptions {
   /// The file of the plugin that the cluster would use with these parameters; empty: the script.
   Result<std::string> plugin_for(const model::AgentName& name, const Options& parameters,
                                  bool script) const;
-  /// Starts the programs of describe() and plugin_for(), so that they run at the same time.
-  void look_ahead(const model::AgentName& name, const Options& parameters);
   /// A name without class and provider is looked for among the known ones: ocf:heartbeat, then
   /// ocf:pacemaker, then any.
   Result<model::AgentName> complete(const std::string& name) const;
 
  private:
-  class Started;
-
-  Strings describe_command(const model::AgentName& name, const Options* parameters) const;
-  Strings catalog_command(const model::AgentName& name) const;
-  /// Takes the result from look_ahead() if that has started the command.
-  Result<ProcessResult> run(const Strings& command) const;
   Result<agent::AgentInfo> metadata(const model::AgentName& name, const Options* parameters) const;
 
   std::string program_;
-  std::map<Strings, std::shared_ptr<Started>> started_;
 };
 
 }  // namespace mainstay::cli

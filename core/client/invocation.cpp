@@ -2,6 +2,7 @@
 #include "core/client/invocation.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/base/format.h"
 #include "core/cib/duration.h"
@@ -26,11 +27,22 @@ std::optional<Duration> wait_timeout(const Invocation& invocation) {
                               std::chrono::seconds(1), std::chrono::hours(24));
 }
 
-int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build) {
-  const auto [end, change] = apply_as_agreed(invocation, read, build);
+int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build,
+            const std::function<Strings()>& slow_warnings) {
+  const auto add_slow_warnings = [&](CibChange& to) {
+    std::ranges::copy(slow_warnings ? slow_warnings() : Strings(), std::back_inserter(to.warnings));
+  };
+  auto [end, change] = apply_as_agreed(invocation, read, [&](const Snapshot& at) {
+    auto built = build(at);
+    if (built && is_only_planned(invocation)) {
+      add_slow_warnings(*built);
+    }
+    return built;
+  });
   if (end) {
     return *end;
   }
+  add_slow_warnings(change);
   for (const std::string& warning : change.warnings) {
     print_warning(warning);
   }

@@ -49,22 +49,26 @@ Result<CibChange> with_warnings(Result<CibChange> change, const Strings& warning
   return change;
 }
 
-/// perform() for a change of the resource `id`, which its agent validates. The agent runs once:
-/// a slow validation on every rebuild would lose every race against other writers.
-int execute_validated(const Invocation& invocation, const Snapshot& read, const std::string& id,
-                      const std::optional<agent::AgentInfo>& info, const ChangeBuilder& build) {
-  std::optional<Result<Strings>> validation;
-  return execute(invocation, read, [&](const Snapshot& at) -> Result<CibChange> {
-    auto change = build(at);
-    if (!change || !info || !agent::has_action(*info, "validate-all")) {
-      return change;
-    }
-    if (!validation) {
-      validation = judged_by_agent(invocation, at.cib, change->edits, id);
-    }
-    const Result<Strings>& warnings = *validation;
-    return warnings ? with_warnings(std::move(change), *warnings) : warnings.error();
-  });
+/// `build` with the verdict of the agent on the resource `id`. The agent runs once: a slow
+/// validation on every rebuild would lose every race against other writers.
+ChangeBuilder validated(const Invocation& invocation, const std::string& id,
+                        const std::optional<agent::AgentInfo>& info, ChangeBuilder build,
+                        TestHost* host = nullptr) {
+  if (!info || !agent::has_action(*info, "validate-all")) {
+    return build;
+  }
+  return
+      [&invocation, id, host, build = std::move(build), verdict = std::optional<Result<Strings>>()](
+          const Snapshot& at) mutable -> Result<CibChange> {
+        auto change = build(at);
+        if (!change) {
+          return change;
+        }
+        if (!verdict) {
+          verdict = judged_by_agent(invocation, at.cib, change->edits, id, host);
+        }
+        return *verdict ? with_warnings(std::move(change), **verdict) : verdict->error();
+      };
 }
 
 int create_resource(const Invocation& invocation) {
@@ -83,9 +87,9 @@ int create_resource(const Invocation& invocation) {
   arguments->no_default_ops = invocation.has("no-default-ops");
   arguments->force = invocation.force;
   const auto name = invocation.agents().complete(arguments->agent);
-  if (name) {
-    invocation.agents().look_ahead(*name, arguments->parameters);
-  }
+  const auto host =
+      name ? start_validation_host(invocation, *name, arguments->parameters) : nullptr;
+  UnitActivation unit(name && !invocation.cib().is_file() ? *name : model::AgentName());
   const auto snapshot = invocation.cib().load();
   if (!snapshot || !name) {
     return print_error(snapshot ? name.error() : snapshot.error());
@@ -94,8 +98,6 @@ int create_resource(const Invocation& invocation) {
     print_notice("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent +
                  "')");
   }
-  const Strings warnings =
-      invocation.cib().is_file() ? Strings{} : unit_activation_warnings(snapshot->cib, *name);
   const auto info = described(invocation, *name, arguments->parameters);
   if (!info) {
     return print_error(info.error());
@@ -103,9 +105,12 @@ int create_resource(const Invocation& invocation) {
   if (!arguments->bundle.empty()) {
     provide_cluster_secret(invocation);
   }
-  return execute_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
-    return with_warnings(cib_edit::create_resource(at.cib, *arguments, *name, *info), warnings);
-  });
+  const auto create = [&](const Snapshot& at) {
+    return cib_edit::create_resource(at.cib, *arguments, *name, *info);
+  };
+  return execute(invocation, *snapshot,
+                 validated(invocation, arguments->id, *info, create, host.get()),
+                 [&] { return unit.warnings(snapshot->cib); });
 }
 
 bool is_true(const Options& meta, const char* name) {
@@ -169,9 +174,10 @@ int update_resource(const Invocation& invocation) {
     }
     info = *found;
   }
-  return execute_validated(invocation, *snapshot, arguments->id, info, [&](const Snapshot& at) {
-    return cib_edit::update_resource(at.cib, *arguments, info);
-  });
+  return execute(invocation, *snapshot,
+                 validated(invocation, arguments->id, info, [&](const Snapshot& at) {
+                   return cib_edit::update_resource(at.cib, *arguments, info);
+                 }));
 }
 
 int make_clone(const Invocation& invocation, const Strings& args, bool promotable) {

@@ -110,7 +110,7 @@ Result<Strings> FilePlanner::validate_on_this_node(const config_yaml::Proposal& 
   }
   if (!invocation_->cib().is_file()) {
     for (const model::AgentName& agent : proposal.new_agents) {
-      for (const std::string& warning : unit_activation_warnings(proposal.result, agent)) {
+      for (const std::string& warning : UnitActivation(agent).warnings(proposal.result)) {
         problems.warning(0, warning);
       }
     }

@@ -284,6 +284,28 @@ Result<Inventory> inventory_for(const Places& places, const model::AgentName& na
   return native_description(inventory, name) ? inventory : take_inventory(places, false);
 }
 
+Result<std::string> plugin_for(const Places& places, const std::string& agent,
+                               std::string_view names) {
+  const auto name = model::AgentName::parse(agent);
+  const auto inventory = name ? inventory_for(places, *name) : name.error();
+  const auto catalog = inventory ? parse_catalog(render_catalog(*inventory)) : inventory.error();
+  if (!catalog) {
+    return catalog.error();
+  }
+  model::ActionRequest request;
+  request.agent = resolved(*catalog, *name);
+  while (!names.empty()) {
+    request.parameters.emplace(take_until(names, ','), "");
+  }
+  const Route found = route(*catalog, request, [](const model::AgentName& wanted) {
+    return has_script(system_files(), {}, wanted);
+  });
+  if (found.host == script_host(*name) || !found.missing.empty()) {
+    return fail(Errc::not_found, "no plugin runs " + agent + " with these parameters");
+  }
+  return found.host;
+}
+
 Result<agent::AgentInfo> describe_agent(const Places& places, const std::string& text,
                                         bool script_only,
                                         const std::optional<std::string>& wanted) {

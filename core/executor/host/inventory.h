@@ -51,6 +51,11 @@ Result<Inventory> take_inventory(const Places& places, bool with_types);
 /// that is named after the agent's type or class. Otherwise this takes the whole inventory.
 Result<Inventory> inventory_for(const Places& places, const model::AgentName& name);
 
+/// The file of the plugin that the cluster uses for a resource with the parameters in the
+/// comma-separated `names`. Fails if the cluster uses a script, or the agent is not installed.
+Result<std::string> plugin_for(const Places& places, const std::string& agent,
+                               std::string_view names);
+
 /// Sets the script_notice of each plugin whose installed script is not a tested one.
 void note_untested_scripts(const Places& places, Inventory& inventory);
 

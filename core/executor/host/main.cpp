@@ -86,7 +86,7 @@ void end_without_destructors() {
   ::on_exit([](int status, void*) { ::_exit(status); }, nullptr);
 }
 
-int serve_plugin(const Options& options) {
+int serve_plugin(const Options& options, const std::string& file) {
   if (!options.cgroup.empty()) {
     if (const Status entered = enter_cgroup(options.cgroup); !entered) {
       log(LogLevel::warning, "confinement_failed", entered.error().context);
@@ -94,7 +94,7 @@ int serve_plugin(const Options& options) {
   }
   prepare_to_serve(options);
   const UniqueFd socket(options.fd);
-  Result<PluginLibrary> library = PluginLibrary::load(options.plugin);
+  Result<PluginLibrary> library = PluginLibrary::load(file);
   if (!library) {
     refuse(socket, library.error().context);
     return 1;
@@ -145,6 +145,17 @@ int serve_plugin(const Options& options) {
   SecretsRunner with_secrets(with_checks, options.secrets_directory);
   ExclusiveRunner exclusive(with_secrets, options.action_records, ExclusiveRunner::Agents::plugin);
   serve(socket, exclusive);
+}
+
+int serve_plugin_of_agent(const Places& places, const Options& options) {
+  const Result<std::string> file =
+      plugin_for(places, options.agent, options.parameters.value_or(""));
+  if (!file) {
+    speak(options.protocol);
+    refuse(UniqueFd(options.fd), file.error().context);
+    return 1;
+  }
+  return serve_plugin(options, *file);
 }
 
 int serve_scripts(const Options& options) {
@@ -207,7 +218,7 @@ int run(const Options& options) {
     return 0;
   }
   if (!options.plugin.empty() && options.fd >= 0) {
-    return serve_plugin(options);
+    return serve_plugin(options, options.plugin);
   }
   if (options.shell && options.fd >= 0) {
     return serve_scripts(options);
@@ -216,6 +227,9 @@ int run(const Options& options) {
   places.program = own_program();
   places.plugins = options.plugins.empty() ? plugin_directory() : options.plugins;
   places.ocf = installation_of(options);
+  if (!options.agent.empty() && options.fd >= 0) {
+    return serve_plugin_of_agent(places, options);
+  }
   if (options.catalog) {
     if (!options.catalog->empty()) {
       places.plugins = *options.catalog;
@@ -249,14 +263,17 @@ int main_of(int argc, char** argv) {
   app.add_option("--catalog", options.catalog,
                  "Print the plugins (optionally those in this directory) as JSON")
       .value_is_optional();
-  app.add_option("--agent", options.agent, "With --catalog: other agents may be left out");
+  app.add_option(
+      "--agent", options.agent,
+      "With --catalog: other agents may be left out. With --fd: run the actions of the plugin that "
+      "the cluster uses for this agent");
   app.add_option("--describe", options.describe,
                  "Print the OCF metadata of an agent (CLASS:[PROVIDER:]TYPE) or of a plugin file");
   app.add_flag("--script", options.script,
                "With --describe: describe the script instead of the plugin");
   app.add_option(
          "--parameters", options.parameters,
-         "With --describe: parameters other than these comma-separated ones may be left out")
+         "With --describe or --agent: the names of the resource's parameters, separated by commas")
       .value_is_optional();
   app.add_flag("--list", options.list, "Print the names of all agents");
   app.add_option("--inspect", options.inspect, "Print the metadata of this plugin file");
