@@ -15,9 +15,11 @@
 #include "core/agent/fence_call.h"
 #include "core/base/secrets.h"
 #include "core/cib/duration.h"
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/instance_limits.h"
+#include "core/client/holds.h"
 #include "core/executor/scripts.h"
 #include "core/fencing/fencing_config.h"
 #include "core/forecast/fencing_faults.h"
@@ -273,9 +275,20 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
                                      const std::string& id, const std::string& action,
                                      AgentOutput output) {
   const auto command_args = validation_step(cib, id, action);
-  return command_args ? ask(invocation, command_args->first, command_args->second, false, output)
-                      : Result<conformance::Answer>(
-                            fail(Errc::not_found, "unable to find a primitive resource: " + id));
+  if (!command_args) {
+    return fail(Errc::not_found, "unable to find a primitive resource: " + id);
+  }
+  const auto& [agent, step] = *command_args;
+  if (action == "validate-all") {  // It does not look at the running resource.
+    return ask(invocation, agent, step, false, output);
+  }
+  const auto unique = step.meta.find("globally-unique");
+  const bool is_unique =
+      unique != step.meta.end() && cib::parse_boolean(unique->second).value_or(false);
+  // The plugin and then the script may each use the whole timeout.
+  const auto turn =
+      take_turn(invocation, is_unique ? step.resource : id, 2 * (step.timeout + kGrace));
+  return turn ? ask(invocation, agent, step, false, output) : turn.error();
 }
 
 Result<conformance::Answer> query_device_here(const fencing::Device& device,

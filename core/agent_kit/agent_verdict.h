@@ -46,7 +46,8 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 /// How much of an agent's output reaches stderr.
 enum class AgentOutput : std::uint8_t { errors, all, trace };
 
-/// Runs an action of a resource on this host, whatever the cluster makes of it.
+/// Runs an action of a resource on this host, in a turn of the daemon's queue for that resource.
+/// The cluster does not record the result.
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action,
                                      AgentOutput output = AgentOutput::errors);

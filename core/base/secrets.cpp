@@ -27,7 +27,7 @@ std::string_view authority_of(std::string_view text) {
 bool names_secret(std::string_view parameter) {
   constexpr auto kParts = std::to_array<std::string_view>(
       {"passw", "passphrase", "secret", "token", "community", "access_key", "private_key", "apikey",
-       "api_key", "access-key", "authorization", "webhook_header"});
+       "api_key", "access-key", "authorization", "webhook_header", "cookie", "hexadecimal_kg"});
   const auto same = [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == b; };
   return parameter.ends_with("_pass") ||
          std::any_of(kParts.begin(), kParts.end(), [&](std::string_view part) {

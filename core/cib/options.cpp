@@ -93,8 +93,8 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "maintenance-mode", Kind::boolean, "false", kScheduler,
      "Whether the whole cluster is in maintenance mode. If true, the cluster does not start, stop "
      "or monitor any resource, and active resources keep running"},
-    {kCluster, "migration-limit", Kind::integer, "-1", kUnread,
-     "In Pacemaker, the maximum number of concurrent live migrations on one node"},
+    {kCluster, "migration-limit", Kind::integer, "-1", kController,
+     "Maximum number of concurrent live migrations from or to one node. -1 and 0 mean no limit"},
     {kCluster, "no-quorum-policy", Kind::quorum_policy, "stop", kScheduler,
      "Behavior of a partition without quorum. 'stop' stops its resources. 'freeze' keeps them "
      "running but does not take over others. 'demote' demotes promotable resources and stops the "

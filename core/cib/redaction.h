@@ -2,6 +2,10 @@
 // Hides the secrets in a copy of the CIB, for reports and for users with read-only access.
 #pragma once
 
+#include <string>
+#include <string_view>
+#include <vector>
+
 namespace pugi {
 class xml_node;
 }
@@ -11,5 +15,19 @@ namespace mainstay::cib {
 /// Replaces the secret that `element` itself holds, if any: the value of a secret <nvpair>, or the
 /// credentials in the URL of an alert's <recipient>. Does not descend into its children.
 void redact(pugi::xml_node element);
+
+/// Whether an agent or a container receives this XML attribute of `element`: the value of a
+/// parameter, or the options and command of a bundle. Logs and reports show it only if it is
+/// harmless.
+bool is_passed_to_agent(const pugi::xml_node& element, std::string_view attribute);
+
+struct MaskedValue {
+  std::string place;  ///< "parameter passwd of fence1"
+  std::string value;
+};
+
+/// Like redact() for all elements below `root`. It also masks each value that is passed to an agent
+/// and is not known to be harmless (core/base/harmless_values.h). Returns what it has masked.
+std::vector<MaskedValue> mask_for_report(pugi::xml_node root);
 
 }  // namespace mainstay::cib

@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/harmless_values.h"
 #include "core/base/secrets.h"
 #include "core/cib/path.h"
+#include "core/cib/redaction.h"
 #include "core/cib/tree.h"
 #include "core/cib/unchanged_since.h"
 #include "core/cib/value_kind.h"
@@ -33,10 +35,11 @@ std::string object_name(const pugi::xml_node& element) {
 
 }  // namespace
 
-ValueChange masked(ValueChange change) {
+ValueChange masked(ValueChange change, bool is_for_agent) {
   // The value that a reference to a secret replaces is that secret.
   const auto is_secret = [&](const std::optional<std::string>& value) {
-    return value && (holds_secret(change.name, *value) || *value == "lrm://");
+    return value && (holds_secret(change.name, *value) || *value == "lrm://" ||
+                     (is_for_agent && !is_harmless(change.name, *value)));
   };
   const bool hides = is_secret(change.before) || is_secret(change.after);
   for (std::optional<std::string>* value : {&change.before, &change.after}) {
@@ -94,10 +97,11 @@ void AffectedValues::add_tree(const pugi::xml_node& element) {
 void AffectedValues::add_element(const pugi::xml_node& element) {
   const std::string_view tag = element.name();
   const pugi::xml_node parent = element.parent();
-  const auto add = [this](const std::string& object, std::string_view name, std::string_view text,
-                          std::string_view set = {}) {
-    values_[formatted("{}\n{}\n{}", object, name, set)] = {object, std::string(name),
-                                                           std::string(text)};
+  const auto add = [&](const std::string& object, std::string_view name, std::string_view text,
+                       std::string_view set = {}) {
+    values_[formatted("{}\n{}\n{}", object, name, set)] = {
+        object, std::string(name), std::string(text),
+        is_passed_to_agent(element, tag == "nvpair" ? "value" : name)};
   };
   if (tag == "nvpair") {
     add(object_name(parent.parent()), value_of(element, "name"), value_of(element, "value"),
@@ -127,14 +131,17 @@ std::vector<ValueChange> AffectedValues::changes_to(const AffectedValues& later)
   for (const auto& [key, value] : values_) {
     const auto now = later.values_.find(key);
     if (now == later.values_.end()) {
-      changes.push_back(masked({value.object, value.name, value.text, std::nullopt}));
+      changes.push_back(
+          masked({value.object, value.name, value.text, std::nullopt}, value.is_for_agent));
     } else if (now->second.text != value.text) {
-      changes.push_back(masked({value.object, value.name, value.text, now->second.text}));
+      changes.push_back(
+          masked({value.object, value.name, value.text, now->second.text}, value.is_for_agent));
     }
   }
   for (const auto& [key, value] : later.values_) {
     if (!values_.contains(key)) {
-      changes.push_back(masked({value.object, value.name, std::nullopt, value.text}));
+      changes.push_back(
+          masked({value.object, value.name, std::nullopt, value.text}, value.is_for_agent));
     }
   }
   return changes;

@@ -19,8 +19,9 @@ struct ValueChange {
   bool operator==(const ValueChange&) const = default;
 };
 
-/// Masks both values if either can be a secret, and the credentials in URLs.
-ValueChange masked(ValueChange change);
+/// Masks both values if either can be a secret, and the credentials in URLs. A value that is passed
+/// to an agent can be a secret unless it is known to be harmless.
+ValueChange masked(ValueChange change, bool is_for_agent = false);
 
 /// The values in those parts of a CIB that a change can affect, without the operation history.
 class AffectedValues {
@@ -37,6 +38,7 @@ class AffectedValues {
     std::string object;
     std::string name;
     std::string text;
+    bool is_for_agent = false;
   };
   void add_element(const pugi::xml_node& element);
   void add_tree(const pugi::xml_node& element);

@@ -8,6 +8,7 @@
 #include "core/base/unix_time.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
+#include "core/cib_edit/procedure_marks.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/scheduler/read/date.h"
 
@@ -89,7 +90,21 @@ std::string ban_id(const std::string& resource, const std::string& node) {
 }
 
 std::string pause_id(const std::string& resource, const std::string& node) {
-  return ban_id(resource, node) + "-for-a-restart";
+  return ban_id(resource, node) + kRestartSuffix;
+}
+
+std::string preference_id(const std::string& resource) {
+  return "cli-prefer-" + resource;
+}
+
+std::string move_id(const std::string& resource, const std::string& from, const std::string& to) {
+  return (to.empty() ? ban_id(resource, from) : preference_id(resource)) + kMoveSuffix;
+}
+
+std::string node_of(const pugi::xml_node& constraint) {
+  return constraint.attribute("node")
+             ? constraint.attribute("node").value()
+             : constraint.child("rule").child("expression").attribute("value").value();
 }
 
 /// Whose time is over at `now`.
@@ -127,7 +142,7 @@ Result<CibChange> prefer(const cib::Document& cib, const std::string& resource,
   const Strings rule_ids = {"cli-prefer-rule-" + resource, "cli-prefer-expr-" + resource,
                             "cli-prefer-lifetime-end-" + resource};
   auto change =
-      place(cib, {"cli-prefer-" + resource, resource, node, "INFINITY", rule_ids, role}, until);
+      place(cib, {preference_id(resource), resource, node, "INFINITY", rule_ids, role}, until);
   if (change) {
     change->expected = {{resource, Expectation::Kind::on_node, node, role == BannedRole::promoted}};
   }
@@ -152,6 +167,37 @@ Result<CibChange> resume_on(const cib::Document& cib, const std::string& resourc
   return change;
 }
 
+Result<CibChange> begin_move(const cib::Document& cib, const std::string& resource,
+                             const std::string& from, const std::string& to, BannedRole role) {
+  auto change = place(cib,
+                      {move_id(resource, from, to),
+                       resource,
+                       to.empty() ? from : to,
+                       to.empty() ? "-INFINITY" : "INFINITY",
+                       {},
+                       role},
+                      std::nullopt);
+  const pugi::xml_node preference = find_by_id(cib, preference_id(resource));
+  if (change && preference && (!to.empty() || node_of(preference) == from)) {
+    remove_element(change->edits, preference);
+  }
+  if (const pugi::xml_node ban = find_by_id(cib, ban_id(resource, to)); change && ban) {
+    remove_element(change->edits, ban);
+  }
+  return change;
+}
+
+CibChange end_move(const cib::Document& cib, const std::string& resource, const std::string& from,
+                   const std::string& to) {
+  CibChange change;
+  // A later move to another node has the same ID.
+  if (const pugi::xml_node own = find_by_id(cib, move_id(resource, from, to));
+      own && node_of(own) == (to.empty() ? from : to)) {
+    remove_element(change.edits, own);
+  }
+  return change;
+}
+
 Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resource,
                              const std::string& node, const std::optional<LocalTime>& expired_at) {
   if (!find_resource(cib, resource)) {
@@ -161,13 +207,10 @@ Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resour
   change.expected = {{resource}};
   for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_location")) {
     const std::string id = constraint.attribute("id").value();
-    const bool ours =
-        id == "cli-prefer-" + resource || id.starts_with("cli-ban-" + resource + "-on-");
-    const std::string there =
-        constraint.attribute("node")
-            ? constraint.attribute("node").value()
-            : constraint.child("rule").child("expression").attribute("value").value();
-    if (ours && (node.empty() || node == there) &&
+    const bool ours = id == preference_id(resource) ||
+                      id == preference_id(resource) + kMoveSuffix ||
+                      id.starts_with(ban_id(resource, ""));
+    if (ours && (node.empty() || node == node_of(constraint)) &&
         (!expired_at || is_over(constraint, *expired_at))) {
       remove_element(change.edits, constraint);
       change.messages.push_back("Removing constraint: " + id);

@@ -24,6 +24,13 @@ Result<CibChange> pause_on(const cib::Document& cib, const std::string& resource
                            const std::string& node);
 Result<CibChange> resume_on(const cib::Document& cib, const std::string& resource,
                             const std::string& node);
+/// The temporary constraint that moves a resource to `to`, or from `from` if `to` is empty. It
+/// replaces the constraints of earlier commands that would oppose the move.
+Result<CibChange> begin_move(const cib::Document& cib, const std::string& resource,
+                             const std::string& from, const std::string& to, BannedRole role);
+/// Removes only that constraint.
+CibChange end_move(const cib::Document& cib, const std::string& resource, const std::string& from,
+                   const std::string& to);
 /// Removes cli-ban-* and cli-prefer-* of a resource; an empty node means all. With a time only
 /// those that have ended by then.
 Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resource,

@@ -64,13 +64,14 @@ Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, co
 }
 
 void set_first_meta(CibChange& change, const cib::Document& cib, const pugi::xml_node& resource,
-                    const char* name, const char* value) {
-  if (is_kind(resource, "bundle") && !resource.child("meta_attributes") && *value != '\0') {
+                    const Options& values) {
+  const bool adds =
+      std::ranges::any_of(values, [](const auto& each) { return !each.second.empty(); });
+  if (is_kind(resource, "bundle") && !resource.child("meta_attributes") && adds) {
     // Nothing in a bundle has an id in front of which the set could go.
     pugi::xml_document scratch;
     pugi::xml_node bundle = scratch.append_copy(resource);
-    append_nvpairs(bundle, "meta_attributes", id_of(resource) + "-meta_attributes",
-                   {{name, value}});
+    append_nvpairs(bundle, "meta_attributes", id_of(resource) + "-meta_attributes", values);
     bundle.prepend_move(bundle.last_child());
     cib::Edit edit;
     edit.kind = cib::Edit::Kind::replace;
@@ -80,7 +81,7 @@ void set_first_meta(CibChange& change, const cib::Document& cib, const pugi::xml
     return;
   }
   set_nvpairs(change.edits, cib, resource, "meta_attributes", id_of(resource) + "-meta_attributes",
-              {{name, value}}, SetChoice::first, NewSet::in_front);
+              values, SetChoice::first, NewSet::in_front);
 }
 
 /// Monitors that are configured run, or do not.
@@ -207,7 +208,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids)
     for (const pugi::xml_node target : targets) {
       if (std::find(done.begin(), done.end(), target) == done.end()) {
         done.push_back(target);
-        set_first_meta(change, cib, target, "target-role", "");
+        set_first_meta(change, cib, target, {{"target-role", ""}, {kPauseMark, ""}});
       }
     }
   }
@@ -223,11 +224,40 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
   CibChange change;
   Strings disabled;
   for (const pugi::xml_node resource : *resources) {
-    set_first_meta(change, cib, resource, "target-role", "Stopped");
+    set_first_meta(change, cib, resource, {{"target-role", "Stopped"}, {kPauseMark, ""}});
     change.expected.push_back({id_of(resource), Expectation::Kind::stopped});
     disabled.push_back(id_of(resource));
   }
   change.warnings = loss_of_fencing(cib, disabled);
+  return change;
+}
+
+PauseState pause_state_of(const pugi::xml_node& resource) {
+  const pugi::xml_node set = resource.child("meta_attributes");
+  return {find_nvpair(set, "target-role").attribute("value").value(),
+          find_nvpair(set, kPauseMark).attribute("value").value()};
+}
+
+Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
+                                  const char* procedure) {
+  const auto resources = named_resources(cib, ids, "disable");
+  if (!resources) {
+    return resources.error();
+  }
+  CibChange change;
+  for (const pugi::xml_node resource : *resources) {
+    set_first_meta(change, cib, resource, paused(pause_state_of(resource), procedure).values());
+  }
+  change.warnings = loss_of_fencing(cib, ids);
+  return change;
+}
+
+CibChange resume_resource(const cib::Document& cib, const std::string& id,
+                          const PauseState& before) {
+  CibChange change;
+  if (const pugi::xml_node resource = find_resource(cib, id)) {
+    set_first_meta(change, cib, resource, resumed(pause_state_of(resource), before).values());
+  }
   return change;
 }
 
@@ -245,7 +275,7 @@ Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids,
     for (const pugi::xml_node target : targets) {
       if (std::find(done.begin(), done.end(), target) == done.end()) {
         done.push_back(target);
-        set_first_meta(change, cib, target, "is-managed", "");
+        set_first_meta(change, cib, target, {{"is-managed", ""}});
       }
     }
     if (monitors) {
@@ -265,7 +295,7 @@ Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& id
     for (const pugi::xml_node member : with_members(resource)) {
       // Not a group or clone, whose members could then not be managed again one by one.
       if (is_kind(member, "primitive") || is_kind(member, "bundle")) {
-        set_first_meta(change, cib, member, "is-managed", "false");
+        set_first_meta(change, cib, member, {{"is-managed", "false"}});
         if (monitors) {
           enable_monitors(change, member, false);
         }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/cib_edit/create_resource.h"
+#include "core/cib_edit/procedure_marks.h"
 
 namespace mainstay::cib_edit {
 
@@ -17,6 +18,14 @@ Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const O
 /// resources, here and below.
 Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids);
 Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids);
+
+PauseState pause_state_of(const pugi::xml_node& resource);
+/// Disables the resources for a procedure; see paused().
+Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
+                                  const char* procedure);
+/// Restores the previous target role, unless another command has set one since.
+CibChange resume_resource(const cib::Document& cib, const std::string& id,
+                          const PauseState& before);
 
 /// Meta attribute is-managed; with `monitors` their monitors are switched, too.
 Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids, bool monitors);

@@ -16,6 +16,7 @@ struct Snapshot {
   std::optional<ipc::ClusterStatus> cluster = {};  ///< nothing: the CIB is a file's
   std::string host = {};                           ///< the node that was queried
   LocalTime now = {};
+  bool is_partial = false;  ///< ACLs hide a part of the CIB from this user
 };
 
 /// The time of the snapshot. A file may record it, so that the failures and rules of that time are

@@ -30,6 +30,8 @@
 #include "core/client/cib_file.h"
 #include "core/client/invocation.h"
 #include "core/client/progress_line.h"
+#include "core/forecast/services.h"
+#include "core/ipc/audited_command.h"
 #include "core/ipc/daemon_client.h"
 
 namespace mainstay::cli {
@@ -60,7 +62,7 @@ std::string current_activity(const std::string& socket) {
     actions.insert(actions.begin(), formatted("fence {} ({})", fencing.target, fencing.action));
   }
   return (actions.size() > 1 ? formatted("{} actions: ", actions.size()) : "") +
-         join(actions, ", ");
+         forecast::short_list(actions);
 }
 
 /// Only a cluster records who changed its CIB and when. Playbooks rebuild the configuration in a
@@ -108,7 +110,10 @@ Result<Snapshot> CibAccess::load_now(const ipc::QueryStatus& query) const {
   if (!snapshot || on_behalf_of.empty()) {
     return snapshot;
   }
-  auto readable = readable_part(std::move(snapshot->cib), acting_user(on_behalf_of));
+  const cib::User user = acting_user(on_behalf_of);
+  snapshot->is_partial =
+      snapshot->is_partial || (!user.privileged && !may_read_everything(snapshot->cib, user));
+  auto readable = readable_part(std::move(snapshot->cib), user);
   if (!readable) {
     return readable.error();
   }
@@ -149,7 +154,11 @@ Result<Snapshot> CibAccess::load_whole(const ipc::QueryStatus& query) const {
   if (!parsed) {
     return parsed.error();
   }
-  return Snapshot{std::move(*parsed), reply->status, host_name(), local_now()};
+  // 0.2.0 does not report whether it has hidden anything.
+  const bool is_partial = query.scope == ipc::QueryStatus::Scope::everything &&
+                          reply->detail != ipc::kNothingHidden &&
+                          !acting_user(user_name()).privileged;
+  return Snapshot{std::move(*parsed), reply->status, host_name(), local_now(), is_partial};
 }
 
 Status CibAccess::write(const std::string& xml) const {
@@ -444,6 +453,15 @@ Result<std::vector<model::MonitorTimes>> CibAccess::monitor_times() const {
 
 Result<std::string> CibAccess::await_idle(std::optional<Duration> timeout, int interrupt) const {
   auto reply = ask(ipc::AwaitIdle{}, timeout, interrupt);
+  if (!reply && reply.error().code == Errc::timed_out) {
+    const std::string activity = current_activity(socket_);
+    return activity.empty()
+               ? reply.error()
+               : fail(Errc::timed_out,
+                      formatted("timed out while the cluster was still running {}. The actions "
+                                "continue; see 'mainstay status'",
+                                activity));
+  }
   if (!reply) {
     return reply.error();
   }

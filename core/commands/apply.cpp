@@ -23,9 +23,11 @@ int export_config(const Invocation& invocation) {
   if (!at) {
     return print_error(at.error());
   }
-  const auto exported = config_yaml::export_configuration(
-      at->cib, invocation.has("with-state") ? config_yaml::View::with_state
-                                            : config_yaml::View::configuration);
+  const auto exported = config_yaml::export_configuration(at->cib,
+                                                          invocation.has("with-state")
+                                                              ? config_yaml::View::with_state
+                                                              : config_yaml::View::configuration,
+                                                          at->is_partial ? user_name() : "");
   print(invocation.has("json") ? config_yaml::json_text(exported.document)
                                : config_yaml::yaml_text(exported));
   std::fflush(stdout);
@@ -51,6 +53,9 @@ std::string disruption_of(const FilePlan& plan) {
   }
   if (!plan.actions.interrupted.empty()) {
     effects.push_back("stops or interrupts " + report::listed_names(plan.actions.interrupted));
+  }
+  if (!plan.proposal.lost_state.empty()) {
+    effects.emplace_back("removes run-time state");
   }
   return effects.empty() ? "" : "the change " + join(effects, ", and ");
 }
@@ -181,7 +186,8 @@ Command apply_command() {
           .text =
               "Make the cluster configuration match a YAML file\n"
               "The command prints the plan and applies it as one change. It requires confirmation "
-              "if the change stops, restarts, moves or deletes a resource. "
+              "if the change stops, restarts, moves or deletes a resource, or removes its run-time "
+              "state. "
               "Run-time state, such as standby, is kept. FILE has the format of 'mainstay config "
               "export'; '-' is standard input.",
           .args = "FILE",

@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/procedure_marks.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/client/planned.h"
 #include "core/commands/groups.h"
@@ -56,9 +57,10 @@ Result<RebootRecords> requested_reboots(const Invocation& invocation, const Snap
   return records;
 }
 
-void print_reboots(const Invocation& invocation, const std::vector<RebootPlan>& plans) {
+void print_reboots(const Invocation& invocation, const std::vector<RebootPlan>& plans,
+                   bool has_stopped) {
   const bool as_json = invocation.has("json") || invocation.value_of("plan") == "json";
-  print(as_json ? reboot_json(plans) : reboot_text(plans));
+  print(as_json ? reboot_json(plans, has_stopped) : reboot_text(plans, has_stopped));
 }
 
 Status check_obstacles(const std::vector<RebootPlan>& plans) {
@@ -98,7 +100,7 @@ Status start_in_background(Way way) {
 }
 
 /// Prints the stage that each node has reached, if --json requests it.
-void print_progress(const Invocation& invocation, std::vector<RebootPlan> plans) {
+void print_progress(const Invocation& invocation, std::vector<RebootPlan> plans, bool has_stopped) {
   const auto at = invocation.cib().load_now();
   if (!at || !invocation.has("json")) {
     return;
@@ -108,7 +110,7 @@ void print_progress(const Invocation& invocation, std::vector<RebootPlan> plans)
     const auto found = std::ranges::find(left, plan.record.node, &RebootRecord::node);
     plan.record.stage = found == left.end() ? RebootStage::done : found->stage;
   }
-  print_reboots(invocation, plans);
+  print_reboots(invocation, plans, has_stopped);
 }
 
 int work_through(const Invocation& invocation, const std::vector<RebootPlan>& plans,
@@ -123,10 +125,10 @@ int work_through(const Invocation& invocation, const std::vector<RebootPlan>& pl
       print_notice("The rolling reboot runs in the background. Use --status to show its progress.");
     }
   } else {
-    ClusterWatch watch(invocation, timeout);
+    ClusterWatch watch(invocation, timeout, cib_edit::procedure::kRollingReboot);
     done = continue_rolling_reboot(invocation, watch, way);
   }
-  print_progress(invocation, plans);
+  print_progress(invocation, plans, !done);
   return done ? kDone
               : print_error(Error{done.error().code,
                                   formatted("the rolling reboot has stopped: {}. Continue it with "
@@ -187,7 +189,9 @@ int rolling_reboot(const Invocation& invocation) {
     return print_error(plans.error());
   }
   if (invocation.has("status") || is_only_planned(invocation) || plans->empty()) {
-    print_reboots(invocation, *plans);
+    print_reboots(invocation, *plans,
+                  modes > 0 && !plans->empty() && at->cluster &&
+                      !cib_edit::may_be_running(*at->cluster, cib_edit::procedure::kRollingReboot));
     return kDone;
   }
   if (const auto end = modes > 0 ? std::nullopt : record_reboots(invocation, *at, *plans, *way)) {

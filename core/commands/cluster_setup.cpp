@@ -12,6 +12,7 @@
 #include "core/base/saved_state.h"
 #include "core/cib_edit/initial_cib.h"
 #include "core/cib_edit/nodes.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cib_store/cib_store.h"
 #include "core/client/invocation.h"
 #include "core/commands/groups.h"
@@ -216,22 +217,41 @@ bool are_free(const Strings& nodes, bool force, Way way) {
   return busy->empty() || force;
 }
 
-/// Runs a procedure that may replace the known hosts with the cluster's nodes, and prints how to
-/// restore each host that this removes from the local list.
-int execute_and_report_dropped_hosts(const Procedure& procedure, Way way) {
+/// Runs a procedure that may replace the known hosts with the cluster's. This host keeps the others
+/// that it has authenticated, such as future remote nodes, but not the nodes of its former cluster.
+int execute_and_keep_known_hosts(const Procedure& procedure, Way way) {
   const auto before = api::read_known_hosts(RebootState::kKnownHosts).value_or({});
+  const auto former = configured_cluster();
+  const Strings former_nodes = former ? names_of(*former) : Strings();
   const int code = execute(procedure, way);
   const auto after = api::read_known_hosts(RebootState::kKnownHosts).value_or(before);
+  api::KnownHosts kept = after;
   std::set<std::string> reported;  // A host has two entries while its key is being replaced.
   for (const api::KnownHost& host : before) {
-    if (api::keys_of(after, host.name).empty() && reported.insert(host.name).second) {
+    if (!api::keys_of(after, host.name).empty()) {
+      continue;
+    }
+    if (std::ranges::count(former_nodes, host.name) == 0) {
+      kept.push_back(host);
+    } else if (reported.insert(host.name).second) {
       print_notice(
           formatted("Host '{0}' is not a node of this cluster and was removed from the known "
                     "hosts. To restore it, run: mainstay host auth {0}{1}",
                     host.name, host.address.empty() ? "" : " addr=" + host.address));
     }
   }
-  return code;
+  const Status written =
+      kept.size() == after.size() ? Done{} : api::write_known_hosts(RebootState::kKnownHosts, kept);
+  return written ? code : print_error(written.error());
+}
+
+/// The remote nodes whose hosts this node knows.
+Strings known_remote_nodes(const Invocation& invocation) {
+  const auto snapshot = CibAccess(invocation.socket, "").load_now();
+  const auto known = api::read_known_hosts(RebootState::kKnownHosts).value_or({});
+  Strings nodes = snapshot ? cib_edit::remote_node_names(snapshot->cib) : Strings();
+  std::erase_if(nodes, [&](const std::string& node) { return api::keys_of(known, node).empty(); });
+  return nodes;
 }
 
 Afterwards afterwards(const Invocation& invocation) {
@@ -253,7 +273,10 @@ int set_up_hosts(const Invocation& invocation, const Strings& nodes,
   Afterwards then = afterwards(invocation);
   then.first = *cluster_file("cib.xml",
                              cib_store::with_digest(cib_edit::initial_cib().configuration_text()));
-  const int code = execute_and_report_dropped_hosts(set_up_cluster(nodes, files, then), way);
+  if (const int code = execute({where_files_are_writable(nodes)}, way); code != kDone) {
+    return code;
+  }
+  const int code = execute_and_keep_known_hosts(set_up_cluster(nodes, files, then), way);
   return code == kDone && then.start ? verify_membership(nodes, way) : code;
 }
 
@@ -465,6 +488,7 @@ int add_node(const Invocation& invocation) {
   const Strings others = running_first(those_reached(invocation, names_of(*conf)));
   Strings all = names_of(*conf);
   all.push_back(name);
+  std::ranges::copy(known_remote_nodes(invocation), std::back_inserter(all));
   const auto known = known_hosts_file(all);
   if (known) {
     files.push_back(*known);
@@ -478,7 +502,10 @@ int add_node(const Invocation& invocation) {
          .action = *known,
          .failure = "unable to update the known hosts for the new node '" + name + "'"});
   }
-  const int code = execute_and_report_dropped_hosts(procedure, Way::automatic);
+  Strings changed_hosts = others;
+  changed_hosts.push_back(name);
+  procedure.insert(procedure.begin(), where_files_are_writable(changed_hosts));
+  const int code = execute_and_keep_known_hosts(procedure, Way::automatic);
   if (code == kDone) {
     warn_if_unfenceable(invocation, name);
   }
@@ -514,8 +541,11 @@ int remove_nodes(const Invocation& invocation) {
   }
   const Strings others = running_first(those_reached(invocation, names_of(*rest)));
   const bool may_be_away = invocation.force || invocation.has("skip-offline");
-  const int code =
-      execute(cli::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
+  Strings changed_hosts = may_be_away ? Strings() : nodes;
+  changed_hosts.insert(changed_hosts.end(), others.begin(), others.end());
+  Procedure procedure = cli::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away);
+  procedure.insert(procedure.begin(), where_files_are_writable(changed_hosts));
+  const int code = execute(procedure);
   if (code == kDone) {
     warn_of_references(invocation, nodes);
   }

@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <set>
 
 #include "core/base/clock.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
+#include "core/base/secrets.h"
 #include "core/base/write_file.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
@@ -188,19 +190,52 @@ int restore(const Invocation& invocation) {
                   : print_error(restored.error());
 }
 
+/// Agents and earlier releases may have logged the values that the configuration masks.
+void mask_in_logs(Files& logs, const std::vector<cib::MaskedValue>& masked) {
+  constexpr std::size_t kShortest = 6;  // A shorter value is often an ordinary word or number.
+  std::set<std::string, std::greater<>> values;  // A value precedes those with which it begins.
+  for (const cib::MaskedValue& each : masked) {
+    if (each.value.size() >= kShortest) {
+      values.insert(each.value);
+    }
+  }
+  for (auto& [name, text] : logs) {
+    for (const std::string& value : values) {
+      for (std::size_t at = text.find(value); at != std::string::npos;
+           at = text.find(value, at + value.size())) {
+        text.replace(at, value.size(), value.size(), '*');
+      }
+    }
+  }
+}
+
+std::string list_of_masked(const std::vector<cib::MaskedValue>& masked) {
+  std::set<std::string> places;
+  for (const cib::MaskedValue& each : masked) {
+    places.insert(each.place + "\n");
+  }
+  return "These values are masked in cib.xml and the checkpoints, because they are not known to be "
+         "harmless.\n"
+         "Values of at least 6 characters are also masked in the files of the nodes. Nothing else "
+         "is masked.\n\n" +
+         join({places.begin(), places.end()}, "");
+}
+
 /// The configuration, and those before it that this host has kept.
-void add_configurations(const Invocation& invocation, Files& files) {
+Files masked_configurations(const Invocation& invocation, std::vector<cib::MaskedValue>& masked) {
+  Files files;
   if (const auto cib = cib_text(invocation)) {
     const auto document = cib::Document::parse(*cib, kCib);
-    files[kCib] = document ? without_secrets(*document) : document.error().context;
+    files[kCib] = document ? without_secrets(*document, masked) : document.error().context;
   }
   for (const cib_store::Generation& past :
        cib_store::past_generations(system_files(), fs::path(RebootState::kCib).parent_path())
            .value_or({})) {
     const auto loaded = cib_store::load_generation(system_files(), past.path);
     files[formatted("checkpoints/{}.xml", past.number)] =
-        loaded ? without_secrets(loaded->document) : loaded.error().context;
+        loaded ? without_secrets(loaded->document, masked) : loaded.error().context;
   }
+  return files;
 }
 
 int collect_report(const Invocation& invocation) {
@@ -230,11 +265,17 @@ int collect_report(const Invocation& invocation) {
       files[outcome.host + "/" + name] = content;
     }
   }
-  add_configurations(invocation, files);
+  std::vector<cib::MaskedValue> masked;
+  Files configurations = masked_configurations(invocation, masked);
+  mask_in_logs(files, masked);
+  files.merge(configurations);
+  files["masked.txt"] = list_of_masked(masked);
   const auto archive = pack(files);
   const Status written = archive ? write_file(path, *archive, 0600) : archive.error();
   if (written) {
-    print_notice("Report written to " + path + ". Passwords in the configuration are masked.");
+    print_notice("Report written to " + path +
+                 ". Its file masked.txt lists the values that are masked. Review the report before "
+                 "you share it.");
   }
   return written ? kDone : print_error(written.error());
 }
@@ -277,7 +318,8 @@ constexpr auto kClusterReportCommands = command_table({
         "Troubleshooting",
         {.names = "report",
          .text = "Collect the logs and state of all nodes in an archive\n"
-                 "Passwords in the configuration are masked. The suffix .tar.bz2 is added to FILE "
+                 "Parameters that are not known to be harmless are masked. The suffix .tar.bz2 is "
+                 "added to FILE "
                  "if it is missing.",
          .args = "FILE",
          .example =

@@ -4,6 +4,7 @@
 
 #include "core/base/format.h"
 #include "core/base/write_file.h"
+#include "core/cib_edit/procedure_marks.h"
 #include "core/client/planned.h"
 #include "core/client/remote_session.h"
 #include "core/commands/groups.h"
@@ -111,8 +112,8 @@ int restore_drill(const Invocation& invocation, Duration timeout, Way way) {
                         : "No drill is in progress.");
     return kDone;
   }
-  ClusterWatch watch(invocation, timeout);
-  if (const Status done = restore_after_drill(invocation, watch, *record, {}, way); !done) {
+  ClusterWatch watch(invocation, timeout, cib_edit::procedure::kDrill);
+  if (const Status done = restore_after_drill(invocation, watch, *record, way); !done) {
     return print_error(done.error());
   }
   print_notice(formatted("The drill on {} has been ended.", record->node));
@@ -135,7 +136,7 @@ int run_drills(const Invocation& invocation, const std::vector<DrillTarget>& tar
   if (!require_confirmation(invocation, "drills interrupt the resources above")) {
     return kFailed;
   }
-  ClusterWatch watch(invocation, timeout);
+  ClusterWatch watch(invocation, timeout, cib_edit::procedure::kDrill);
   run_planned_drills(invocation, watch, *report, {way, !invocation.has("no-failback")});
   const Status saved = save_drill_report(invocation, *report);
   print_notice("");

@@ -11,14 +11,17 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/clones.h"
 #include "core/cib_edit/operations.h"
+#include "core/cib_edit/procedure_marks.h"
 #include "core/cib_edit/resources.h"
 #include "core/client/held_signals.h"
+#include "core/client/holds.h"
 #include "core/client/invocation.h"
 #include "core/client/planned.h"
 #include "core/commands/groups.h"
 #include "core/forecast/moves.h"
 #include "core/forecast/places.h"
 #include "core/forecast/side_effects.h"
+#include "core/procedures/observation.h"
 #include "core/report/plan/what_if.h"
 #include "core/scheduler/read/reader.h"
 
@@ -28,6 +31,8 @@ namespace {
 using forecast::Move;
 
 constexpr Duration kRelocationTimeout = std::chrono::minutes(5);
+/// An idle cluster may still promote an instance after its next monitor.
+constexpr Duration kPromotionGrace = std::chrono::seconds(30);
 
 Result<Strings> active_nodes(const CibAccess& access, const std::string& resource,
                              bool promoted = false) {
@@ -50,6 +55,38 @@ Result<Strings> await_arrival(const CibAccess& access, const Move& move, Duratio
              : fail(Errc::conflict, formatted("{}: it {}{}{}", failure,
                                               forecast::whereabouts_text(*active, move.promoted),
                                               settled->empty() ? "" : "; ", *settled));
+}
+
+/// Waits until the resource has as many working instances as in `before`, also in its promoted
+/// role.
+Status await_instances(const Invocation& invocation, const Snapshot& before, const std::string& id,
+                       Duration limit) {
+  const pugi::xml_node outer = cib_edit::outermost(cib_edit::find_resource(before.cib, id));
+  if (cib::is_one_of(outer.name(), {"primitive", "group"})) {
+    return Done{};
+  }
+  const auto state = scheduler::read_cluster_state(before.cib.root(), before.now);
+  if (!state) {
+    return state.error();
+  }
+  auto expected = forecast::count_instances(*state);
+  std::erase_if(expected, [&](const auto& entry) {
+    return cib_edit::outermost(cib_edit::find_resource(before.cib, entry.first.resource)) != outer;
+  });
+  return ClusterWatch(invocation, limit)
+      .until_complete(
+          [&](const Observation& now) -> std::string {
+            const auto working = forecast::count_instances(now.state);
+            for (const auto& [service, count] : expected) {
+              if (working.contains(service) && working.at(service) < count) {
+                return formatted("only {} of {} instances of {} are {}", working.at(service), count,
+                                 service.resource,
+                                 service.is_promoted_role ? "promoted" : "running");
+              }
+            }
+            return "";
+          },
+          kPromotionGrace);
 }
 
 Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
@@ -77,6 +114,7 @@ int move_resource(const Invocation& invocation) {
   }
   const HeldSignals signals;
   const Duration limit = wait_timeout(invocation).value_or(kRelocationTimeout);
+  const RunningProcedure running(invocation, cib_edit::procedure::kMove);
   Result<Move> move = Error{};
   const AgreedChange constrained = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
     move = wanted_move(invocation, at);
@@ -106,7 +144,9 @@ int move_resource(const Invocation& invocation) {
     return print_error(stayed.error());
   }
   print_notice(name + " " + forecast::whereabouts_text(*stayed, move->promoted));
-  return kDone;
+  const Status complete =
+      move->promoted ? await_instances(invocation, *snapshot, move->resource, limit) : Done{};
+  return complete ? kDone : print_error(complete.error());
 }
 
 /// The targets of `relocate`, for all resources or the named ones.
@@ -166,14 +206,14 @@ int relocate(const Invocation& invocation) {
 struct Pause {
   std::string id;
   std::string node;  ///< empty: everywhere
-  std::string role;  ///< its target-role before
+  cib_edit::PauseState before;
 
-  Result<CibChange> begin(const cib::Document& cib) const {
-    return node.empty() ? cib_edit::disable_resources(cib, {id})
+  Result<CibChange> begin(const cib::Document& cib, const char* mark) const {
+    return node.empty() ? cib_edit::pause_resources(cib, {id}, mark)
                         : cib_edit::pause_on(cib, id, node);
   }
   Result<CibChange> end(const cib::Document& cib) const {
-    return node.empty() ? cib_edit::set_meta(cib, {id}, {{"target-role", role}})
+    return node.empty() ? cib_edit::resume_resource(cib, id, before)
                         : cib_edit::resume_on(cib, id, node);
   }
   std::string way_back() const {
@@ -195,7 +235,7 @@ Result<Pause> pause_for(const Snapshot& snapshot, const Strings& args) {
   const bool is_single = cib::is_one_of(outer.name(), {"primitive", "group"});
   const pugi::xml_node paused = is_single ? named : outer;
   Pause pause{cib_edit::id_of(paused), args.size() == 2 ? args[1] : "",
-              cib_edit::nvpair_value(paused, "meta_attributes", "target-role")};
+              cib_edit::pause_state_of(paused)};
   const auto active = forecast::active_nodes(snapshot.cib, snapshot.now, pause.id);
   if (!active) {
     return active.error();
@@ -238,10 +278,11 @@ int restart_resource(const Invocation& invocation) {
   }
   const HeldSignals signals;
   const Duration limit = wait_timeout(invocation).value_or(kRelocationTimeout);
+  const RunningProcedure running(invocation, cib_edit::procedure::kRestart);
   Result<Pause> pause = Error{};
   const AgreedChange paused = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
     pause = pause_for(at, invocation.args);
-    auto change = pause ? pause->begin(at.cib) : pause.error();
+    auto change = pause ? pause->begin(at.cib, running.mark_in(at.cib)) : pause.error();
     if (change && is_only_planned(invocation)) {
       change->warnings.push_back("the plan shows the first half of the restart. Resource '" +
                                  pause->id +
@@ -261,8 +302,8 @@ int restart_resource(const Invocation& invocation) {
             "cannot re-enable resource '{}' after stopping it: {}. To allow it to start, run: {}",
             pause->id, freed.error().context, pause->way_back())});
   }
-  const Status started =
-      stopped ? await_change(access, *pause, true, limit, signals.fd()) : stopped;
+  Status started = stopped ? await_change(access, *pause, true, limit, signals.fd()) : stopped;
+  started = started ? await_instances(invocation, *snapshot, pause->id, limit) : started;
   if (!started) {
     return print_error(within("cannot restart resource '" + pause->id + "'", started.error()));
   }
@@ -289,14 +330,15 @@ Result<Strings> active_among(const Snapshot& at, const Strings& ids) {
 
 /// Disables the resources and waits until they have stopped. Returns the exit code. The conditions
 /// of the command line are about the deletion, and the disabling is the change that they guard.
-int stop_first(const Invocation& invocation, const Snapshot& read, const Strings& active) {
+int stop_first(const Invocation& invocation, const Snapshot& read, const Strings& active,
+               const RunningProcedure& running) {
   const CibAccess access = invocation.cib();
   std::optional<int> end;
   const auto disabled = access.change(read, [&](const Snapshot& at) -> Result<CibChange> {
     const auto deletion = cib_edit::delete_resources(at.cib, invocation.args);
     end = deletion ? look_before(invocation, at, *deletion) : print_error(deletion.error());
     return end ? fail(Errc::conflict, "the resource was not deleted")
-               : cib_edit::disable_resources(at.cib, active);
+               : cib_edit::pause_resources(at.cib, active, running.mark_in(at.cib));
   });
   if (!disabled) {
     return end ? *end : print_error(disabled.error());
@@ -330,8 +372,10 @@ int delete_resource(const Invocation& invocation) {
     return print_error(active.error());
   }
   Invocation deletion = invocation;
+  std::optional<RunningProcedure> running;
   if (!active->empty()) {
-    if (const int code = stop_first(invocation, *snapshot, *active); code != kDone) {
+    running.emplace(invocation, cib_edit::procedure::kDelete);
+    if (const int code = stop_first(invocation, *snapshot, *active, *running); code != kDone) {
       return code;
     }
     deletion = without_conditions(invocation);  // This command makes the following changes itself.

@@ -111,6 +111,9 @@ Result<report::StatusView> current_view(const Invocation& invocation) {
     cluster.view.quorate = snapshot->cib.attribute("have-quorum") != "0";
   }
   auto view = report::make_status_view(snapshot->cib, cluster, local_now());
+  if (view) {
+    report::assess_health(*view, *snapshot);
+  }
   if (view && (cluster.membership == "corosync" || invocation.has("corosync_conf"))) {
     const std::string name = configured_cluster_name(invocation);
     view->cluster_name = name.empty() ? view->cluster_name : name;

@@ -37,6 +37,7 @@ Result<std::string> status_page(const Invocation& invocation, const Snapshot& at
     const auto page = report::resource_page(at, *view, subject);
     return page ? Result<std::string>(to_line(*page)) : page.error();
   }
+  report::assess_health(*view, at);
   if (at.cluster && cluster.membership == "corosync") {
     view->cluster_name = configured_cluster_name(invocation);
   }

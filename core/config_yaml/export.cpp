@@ -184,12 +184,19 @@ Value value_of(const Element& element, View view) {
   return map;
 }
 
-Export export_configuration(const cib::Document& cib, View view) {
+Export export_configuration(const cib::Document& cib, View view,
+                            const std::string& restricted_user) {
   const Element root = configuration_of(cib);
   Export result{.document = value_of(root, view), .omitted_state = {}, .warnings = {}};
   std::erase_if(result.document.items, [](const Value& section) { return section.items.empty(); });
   for (Value& section : result.document.items) {
     section.is_block = true;
+  }
+  if (!restricted_user.empty()) {
+    result.document.add(kPartialKey, Value::scalar(restricted_user));
+    result.warnings.emplace_back(
+        "this export is partial, because ACLs hide a part of the configuration. Other users cannot "
+        "delete anything with it");
   }
   result.document.add(kMissingSectionsKey, Value::scalar("delete"));
   result.document.add(kFormatKey, Value::scalar(kFormatVersion));

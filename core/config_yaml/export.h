@@ -23,8 +23,10 @@ struct Export {
   Strings warnings;       ///< one for each element or attribute that the format cannot express
 };
 
-/// Applying the result to `cib` changes nothing.
-Export export_configuration(const cib::Document& cib, View view);
+/// Applying the result to `cib` changes nothing. `restricted_user` is set if `cib` is only the
+/// part that this user may read.
+Export export_configuration(const cib::Document& cib, View view,
+                            const std::string& restricted_user = {});
 
 /// The file. It repeats the warnings as comments.
 std::string yaml_text(const Export& exported);

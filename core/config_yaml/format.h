@@ -13,6 +13,7 @@ namespace mainstay::config_yaml {
 inline constexpr const char* kFormatKey = "format";
 inline constexpr const char* kFormatVersion = "1";
 inline constexpr const char* kMissingSectionsKey = "missing-sections";
+inline constexpr const char* kPartialKey = "partial-for";  ///< names a user with restricted ACLs
 inline constexpr const char* kExactOperationsKey = "exact-operations";
 inline constexpr const char* kOperationsKey = "operations";  ///< the agent's defaults are added
 inline constexpr const char* kRuleTextKey = "when";

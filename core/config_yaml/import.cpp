@@ -24,7 +24,7 @@ Strings keys_of(const Kind& kind) {
   if (kind.has_agent()) {
     keys.emplace_back(kOperationsKey);
   } else if (kind.name == "configuration") {
-    keys.insert(keys.end(), {kFormatKey, kMissingSectionsKey});
+    keys.insert(keys.end(), {kFormatKey, kMissingSectionsKey, kPartialKey});
   } else if (kind.name == "nvpair") {
     keys.insert(keys.end(), {"env", "file", "secret", "absent"});
   }
@@ -281,7 +281,8 @@ bool take_header(Value& document, Problems& problems) {
   }
   const bool deletes = missing != nullptr && missing->text == "delete";
   std::erase_if(document.items, [](const Value& item) {
-    return item.key == kFormatKey || item.key == kMissingSectionsKey || item.key.starts_with("x-");
+    return item.key == kFormatKey || item.key == kMissingSectionsKey || item.key == kPartialKey ||
+           item.key.starts_with("x-");
   });
   return deletes;
 }
@@ -299,6 +300,11 @@ Result<ConfigFile> import_file(std::string text, const std::string& name,
   if (!document) {
     return document.error();
   }
+  const Value* const partial = document->find(kPartialKey);
+  const std::string partial_for = partial == nullptr ? "" : partial->text;
+  if (partial != nullptr && partial_for.empty()) {
+    problems.error(partial->line, "'partial-for' requires the name of a user");
+  }
   const bool deletes_missing = take_header(*document, problems);
   Element root{.kind = kinds().data()};
   Importer(problems, read_secret).read_element(root, *document);
@@ -311,7 +317,7 @@ Result<ConfigFile> import_file(std::string text, const std::string& name,
     }
   }
   for_each_element(root, add_file_defaults);
-  return ConfigFile{name, std::move(root)};
+  return ConfigFile{name, std::move(root), partial_for};
 }
 
 }  // namespace mainstay::config_yaml

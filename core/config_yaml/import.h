@@ -16,7 +16,8 @@ using SecretReader =
 
 struct ConfigFile {
   std::string name;
-  Element root;  ///< has only the sections that the file manages
+  Element root;                  ///< has only the sections that the file manages
+  std::string partial_for = {};  ///< the user whose ACLs have limited this export
 };
 
 /// Errors: Errc::invalid_input with `name`, lines and similar valid keys; those of parse_yaml().

@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "core/base/format.h"
 #include "core/cib_edit/instance_limits.h"
 #include "core/config_yaml/checks.h"
 #include "core/config_yaml/edits.h"
+#include "core/config_yaml/lost_state.h"
 #include "core/config_yaml/merge.h"
 #include "core/config_yaml/run_time_state.h"
 
@@ -52,6 +54,19 @@ void list_primitives(const Element& target, Proposal& proposal, Problems& proble
   }
 }
 
+/// What a partial export lacks may only have been hidden from its author.
+void refuse_removals(const ConfigFile& file, const Differences& differences, Problems& problems) {
+  const auto removal = std::ranges::find_if(differences, [](const Difference& each) {
+    return each.action == Difference::Action::remove || (each.before && !each.after);
+  });
+  if (removal != differences.end()) {
+    problems.error(
+        0, formatted("the file has only the part of the configuration that {0} may read, "
+                     "so it cannot delete '{1}'. Apply it as {0}, or edit a complete export",
+                     file.partial_for, join(removal->path, "/")));
+  }
+}
+
 }  // namespace
 
 Result<Proposal> propose(const cib::Document& cib, const ConfigFile& file,
@@ -62,7 +77,11 @@ Result<Proposal> propose(const cib::Document& cib, const ConfigFile& file,
   add_agent_defaults(target, current, lookup);
   merge(target, current, problems);
   Proposal proposal;
+  if (!file.partial_for.empty() && file.partial_for != options.restricted_user) {
+    refuse_removals(file, differences_of(target), problems);
+  }
   if (target.is_changed && !problems.has_errors()) {
+    proposal.lost_state = lost_state(target);
     check_agents(target, lookup, problems);
     check_values(target, options.may_add_nodes, problems);
     list_primitives(target, proposal, problems);

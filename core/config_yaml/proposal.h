@@ -14,9 +14,10 @@
 namespace mainstay::config_yaml {
 
 struct ProposalOptions {
-  bool force = false;           ///< errors that --force overrides are warnings
-  bool may_add_nodes = false;   ///< see check_values()
-  bool may_be_partial = false;  ///< see edits_between()
+  bool force = false;                ///< errors that --force overrides are warnings
+  bool may_add_nodes = false;        ///< see check_values()
+  bool may_be_partial = false;       ///< see edits_between()
+  std::string restricted_user = {};  ///< this user, if ACLs hide a part of the CIB
 };
 
 struct Proposal {
@@ -24,6 +25,7 @@ struct Proposal {
   Differences differences = {};
   cib::Document result = {};                   ///< the changed CIB, if there are edits
   std::set<model::AgentName> new_agents = {};  ///< of the created primitives
+  Strings lost_state = {};                     ///< see lost_state()
   // The IDs of primitives.
   Strings created = {};
   Strings deleted = {};

@@ -10,6 +10,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/initial_cib.h"
+#include "core/cib_edit/procedure_marks.h"
 
 namespace mainstay::config_yaml {
 namespace {
@@ -46,8 +47,8 @@ Ownership ownership_of_pair(const Element& owner, const Element& set, const std:
   if (set.is("utilization") && owner.get("type") == "VirtualDomain") {
     return Ownership::shared;
   }
-  return set.is("meta_attributes") &&
-                 cib::is_one_of(name, {"target-role", "is-managed", "maintenance"})
+  return set.is("meta_attributes") && cib::is_one_of(name, {"target-role", "is-managed",
+                                                            "maintenance", cib_edit::kPauseMark})
              ? Ownership::run_time
              : Ownership::file;
 }

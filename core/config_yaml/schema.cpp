@@ -116,7 +116,8 @@ std::string json_schema() {
     "$schema": "http://json-schema.org/draft-07/schema#",
     "title": "mainstay cluster configuration",
     "required": ["format"],
-    "properties": {"format": {"enum": [1, "1"]}, "missing-sections": {"enum": ["keep", "delete"]}},
+    "properties": {"format": {"enum": [1, "1"]}, "missing-sections": {"enum": ["keep", "delete"]},
+                   "partial-for": {"type": "string"}},
     "patternProperties": {"^x-": true},
     "definitions": {
       "scalar": {"type": ["string", "number", "boolean"]},

@@ -1,19 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
-// Disables many primitives with one change, in linear time, and restores them.
+// Disables many primitives for `apply` with one change, in linear time, and restores them.
 #pragma once
+
+#include <map>
+#include <string>
 
 #include "core/base/words.h"
 #include "core/cib/document.h"
+#include "core/cib_edit/procedure_marks.h"
 
 namespace mainstay::config_yaml {
 
+using PauseStates = std::map<std::string, cib_edit::PauseState>;  ///< by the ID of a primitive
+
 struct RoleChange {
   cib::Change edits;
-  Options previous;  ///< the argument that undoes the edits
+  PauseStates previous;
 };
 
-/// `roles` maps the ID of a primitive to its new target-role. An empty role removes the attribute.
-/// Unknown IDs are skipped. `may_be_partial`: see edits_between().
-RoleChange set_target_roles(const cib::Document& cib, const Options& roles, bool may_be_partial);
+/// See cib_edit::paused() and resumed(). Unknown IDs are skipped. `may_be_partial`: see
+/// edits_between().
+RoleChange pause_primitives(const cib::Document& cib, const Strings& ids, const char* procedure,
+                            bool may_be_partial);
+cib::Change resume_primitives(const cib::Document& cib, const PauseStates& previous,
+                              bool may_be_partial);
 
 }  // namespace mainstay::config_yaml

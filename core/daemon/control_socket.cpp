@@ -168,6 +168,9 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
     if (is_long_wait(request->request)) {
       owner_->long_waits_.insert(id);
     }
+    if (std::holds_alternative<ipc::Hold>(request->request)) {
+      owner_->holds_.insert(id);
+    }
     owner_->requests_[id] = id_;
     watch_for_hangup();
     peer_.command = std::move(request->command);
@@ -289,7 +292,9 @@ void ControlSocket::answer(std::uint64_t id, ipc::Reply reply) {
     return;
   }
   const auto session = sessions_.find(request->second);
-  requests_.erase(request);
+  if (holds_.erase(id) == 0 || reply.error) {
+    requests_.erase(request);
+  }
   long_waits_.erase(id);
   if (session != sessions_.end()) {
     session->second->write(std::move(reply), false);
@@ -303,6 +308,7 @@ void ControlSocket::drop(std::uint64_t session) {
       const std::uint64_t id = it->first;
       it = requests_.erase(it);
       long_waits_.erase(id);
+      holds_.erase(id);
       handlers_.on_client_gone(id);
     } else {
       ++it;

@@ -34,6 +34,7 @@ class ControlSocket final : public node::Clients {
     /// Each request is answered by exactly one call of answer() with this id, or the client goes
     /// away first.
     std::function<void(std::uint64_t id, ipc::Request request, const node::Peer& peer)> on_request;
+    /// Also for an ipc::Hold that was granted.
     std::function<void(std::uint64_t id)> on_client_gone;
   };
 
@@ -66,6 +67,7 @@ class ControlSocket final : public node::Clients {
   std::map<std::uint64_t, std::shared_ptr<Session>> sessions_;
   std::map<std::uint64_t, std::uint64_t> requests_;  // request id -> session id
   std::set<std::uint64_t> long_waits_;               // request ids
+  std::set<std::uint64_t> holds_;  // request ids that stay in requests_ after a grant
   WhileAlive while_alive_;
 };
 

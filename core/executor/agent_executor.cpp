@@ -29,6 +29,9 @@ constexpr std::size_t kMaxAgents = 1'000;
 /// A partial plugin must not delay the script's verdict for long.
 constexpr Duration kObservationTimeout{2'000};
 
+/// Distinguishes the ID of a turn from the call ID of an action.
+constexpr std::uint64_t kTurnBit = std::uint64_t{1} << 63U;
+
 using Report = model::AgentReport::Kind;
 
 bool is_recurring_monitor(const model::ActionRequest& request) {
@@ -69,11 +72,24 @@ class AgentExecutor::Engine {
                 "the executor has too many pending actions, or an action with the same call ID"});
       return;
     }
-    jobs_.emplace(job->request.call_id, job);
-    std::vector<JobPtr>& queue = queues_[job->request.resource];
-    queue.push_back(job);
-    if (queue.size() == 1 && catalog_known_) {
-      activate(job);
+    enqueue(job);
+  }
+
+  void take_turn(std::uint64_t id, const std::string& resource, std::function<void()> granted) {
+    model::ActionRequest request;
+    request.call_id = id | kTurnBit;
+    request.resource = resource;
+    const auto job = std::make_shared<Job>(
+        std::move(request),
+        [granted = std::move(granted)](const model::ActionOutcome& /*none*/) { granted(); },
+        system_.loop.steady());
+    job->is_turn = true;
+    enqueue(job);
+  }
+
+  void end_turn(std::uint64_t id) {
+    if (const auto found = jobs_.extract(id | kTurnBit)) {
+      dequeue(found.mapped());
     }
   }
 
@@ -145,6 +161,29 @@ class AgentExecutor::Engine {
   }
 
  private:
+  void enqueue(const JobPtr& job) {
+    jobs_.emplace(job->request.call_id, job);
+    std::vector<JobPtr>& queue = queues_[job->request.resource];
+    queue.push_back(job);
+    if (queue.size() == 1 && catalog_known_) {
+      activate(job);
+    }
+  }
+
+  void dequeue(const JobPtr& job) {
+    const auto queue = queues_.find(job->request.resource);
+    if (queue == queues_.end()) {
+      return;
+    }
+    const bool was_head = queue->second.front() == job;
+    std::erase(queue->second, job);
+    if (queue->second.empty()) {
+      queues_.erase(queue);
+    } else if (was_head && catalog_known_) {
+      activate(JobPtr(queue->second.front()));
+    }
+  }
+
   void on_catalog(Result<Catalog> catalog) {
     if (catalog) {
       catalog_ = renewed(catalog_, std::move(*catalog),
@@ -190,6 +229,11 @@ class AgentExecutor::Engine {
   }
 
   void activate(const JobPtr& job) {
+    if (job->is_turn) {
+      job->routed = true;
+      system_.loop.post(while_alive_([job] { job->done({}); }));
+      return;
+    }
     if (auto fitting = started_.fitted(job->request)) {
       job->asked = std::exchange(job->request, std::move(*fitting));
     }
@@ -455,17 +499,7 @@ class AgentExecutor::Engine {
     verdict.watched = verdict.watched || job->assistant_watches;
     report_end(*job, verdict);
     complete(job, std::move(verdict));
-    const auto queue = queues_.find(job->request.resource);
-    if (queue == queues_.end()) {
-      return;
-    }
-    const bool was_head = queue->second.front() == job;
-    std::erase(queue->second, job);
-    if (queue->second.empty()) {
-      queues_.erase(queue);
-    } else if (was_head && catalog_known_) {
-      activate(JobPtr(queue->second.front()));
-    }
+    dequeue(job);
   }
 
   /// What was started here does not run any more; what is asked for may.
@@ -541,6 +575,15 @@ AgentExecutor::~AgentExecutor() = default;
 
 void AgentExecutor::run(model::ActionRequest request, Completion done) {
   engine_->run(std::move(request), std::move(done));
+}
+
+void AgentExecutor::take_turn(std::uint64_t id, const std::string& resource,
+                              std::function<void()> granted) {
+  engine_->take_turn(id, resource, std::move(granted));
+}
+
+void AgentExecutor::end_turn(std::uint64_t id) {
+  engine_->end_turn(id);
 }
 
 bool AgentExecutor::cancel(std::uint64_t call_id) {

@@ -48,6 +48,12 @@ class AgentExecutor final : public Executor {
   std::vector<std::string> started() const override;
   std::vector<std::string> notices() const override;
 
+  /// Queues a turn for an action that another process runs. `granted` is called from the loop when
+  /// the earlier actions of the resource have ended. The later ones wait for end_turn().
+  void take_turn(std::uint64_t id, const std::string& resource, std::function<void()> granted);
+  /// Ignores an unknown ID.
+  void end_turn(std::uint64_t id);
+
   void check(Invariants& invariants) const;
 
   /// Empty until it has been read.

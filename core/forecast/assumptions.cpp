@@ -7,32 +7,11 @@
 
 #include "core/cib/node_state.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/forecast/xml_edits.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::forecast {
 namespace {
-
-void set(pugi::xml_node element, const char* name, const std::string& value) {
-  if (!element.attribute(name)) {
-    element.append_attribute(name);
-  }
-  element.attribute(name) = value.c_str();
-}
-
-pugi::xml_node child(pugi::xml_node parent, const char* name) {
-  const pugi::xml_node found = parent.child(name);
-  return found ? found : parent.append_child(name);
-}
-
-void set_pair(pugi::xml_node block, const std::string& name, const std::string& value) {
-  pugi::xml_node pair = block.find_child_by_attribute("nvpair", "name", name.c_str());
-  if (!pair) {
-    pair = block.append_child("nvpair");
-    set(pair, "id", "plan-" + name);
-    set(pair, "name", name);
-  }
-  set(pair, "value", value);
-}
 
 pugi::xml_node node_entry(pugi::xml_node cib, const std::string& name) {
   return cib.child("configuration")
@@ -40,7 +19,7 @@ pugi::xml_node node_entry(pugi::xml_node cib, const std::string& name) {
       .find_child_by_attribute("node", "uname", name.c_str());
 }
 
-Result<pugi::xml_node> state_of(pugi::xml_node cib, const std::string& name) {
+Result<pugi::xml_node> node_state_named(pugi::xml_node cib, const std::string& name) {
   const pugi::xml_node state =
       cib.child("status").find_child_by_attribute("node_state", "uname", name.c_str());
   if (!state) {
@@ -51,26 +30,26 @@ Result<pugi::xml_node> state_of(pugi::xml_node cib, const std::string& name) {
 }
 
 bool is_remote_node(pugi::xml_node cib, const std::string& name) {
-  return state_of(cib, name).value_or({}).attribute("remote_node").as_bool();
+  return node_state_named(cib, name).value_or({}).attribute("remote_node").as_bool();
 }
 
 Status assume_standby(pugi::xml_node cib, const std::string& name) {
   pugi::xml_node node = node_entry(cib, name);
   if (!node && is_remote_node(cib, name)) {
     node = cib.child("configuration").child("nodes").append_child("node");
-    set(node, "id", name);
-    set(node, "uname", name);
-    set(node, "type", "remote");
+    set_attribute(node, "id", name);
+    set_attribute(node, "uname", name);
+    set_attribute(node, "type", "remote");
   }
   if (!node) {
     return fail(Errc::not_found, "node '" + name + "' does not exist");
   }
-  set_pair(child(node, "instance_attributes"), "standby", "on");
+  set_pair(child_of(node, "instance_attributes"), "standby", "on");
   return Done{};
 }
 
 Status assume_down(pugi::xml_node cib, const std::string& name) {
-  auto state = state_of(cib, name);
+  auto state = node_state_named(cib, name);
   if (!state) {
     return state.error();
   }
@@ -83,11 +62,11 @@ Status assume_request(pugi::xml_node cib, const std::string& name, const char* r
   if (!node_entry(cib, name) && !is_remote_node(cib, name)) {
     return cib_edit::no_such_node(name);
   }
-  auto state = state_of(cib, name);
+  auto state = node_state_named(cib, name);
   if (!state) {
     return state.error();
   }
-  set_pair(child(child(*state, "transient_attributes"), "instance_attributes"), request, "1");
+  set_pair(child_of(child_of(*state, "transient_attributes"), "instance_attributes"), request, "1");
   return Done{};
 }
 
@@ -142,14 +121,14 @@ void add_failed_monitor(pugi::xml_node history, const Failure& failure,
     newest = std::max(newest, op.attribute("call-id").as_int());
   }
   pugi::xml_node op = history.append_child("lrm_rsc_op");
-  set(op, "id", failure.resource + "_last_failure_0");
-  set(op, "operation", "monitor");
-  set(op, "interval", interval);
-  set(op, "rc-code", failure.code);
-  set(op, "op-status", "0");
-  set(op, "call-id", std::to_string(newest + 1));
-  set(op, "transition-key", "0:0:0:plan");
-  set(op, "transition-magic", "0:" + failure.code + ";0:0:0:plan");
+  set_attribute(op, "id", failure.resource + "_last_failure_0");
+  set_attribute(op, "operation", "monitor");
+  set_attribute(op, "interval", interval);
+  set_attribute(op, "rc-code", failure.code);
+  set_attribute(op, "op-status", "0");
+  set_attribute(op, "call-id", std::to_string(newest + 1));
+  set_attribute(op, "transition-key", "0:0:0:plan");
+  set_attribute(op, "transition-magic", "0:" + failure.code + ";0:0:0:plan");
 }
 
 Status assume_failure(pugi::xml_node cib, const std::string& text) {
@@ -157,7 +136,7 @@ Status assume_failure(pugi::xml_node cib, const std::string& text) {
   if (!failure) {
     return failure.error();
   }
-  auto state = state_of(cib, failure->node);
+  auto state = node_state_named(cib, failure->node);
   if (!state) {
     return state.error();
   }
@@ -170,7 +149,7 @@ Status assume_failure(pugi::xml_node cib, const std::string& text) {
   }
   const std::string interval = monitor_interval(history);
   add_failed_monitor(history, *failure, interval);
-  pugi::xml_node block = child(child(*state, "transient_attributes"), "instance_attributes");
+  pugi::xml_node block = child_of(child_of(*state, "transient_attributes"), "instance_attributes");
   const std::string name = "fail-count-" + failure->resource + "#monitor_" + interval;
   const pugi::xml_node count = block.find_child_by_attribute("nvpair", "name", name.c_str());
   set_pair(block, name, std::to_string(count.attribute("value").as_int() + 1));
@@ -196,7 +175,7 @@ Status assume_quorum(pugi::xml_node cib, const std::string& text) {
   if (text != "yes" && text != "no") {
     return fail(Errc::invalid_input, "--quorum requires yes or no, not '" + text + "'");
   }
-  set(cib, "have-quorum", text == "yes" ? "1" : "0");
+  set_attribute(cib, "have-quorum", text == "yes" ? "1" : "0");
   return Done{};
 }
 

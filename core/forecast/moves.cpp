@@ -119,12 +119,11 @@ Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted) {
 Result<cib_edit::CibChange> constraint_for(const cib::Document& cib, const Move& move) {
   const cib_edit::BannedRole role =
       move.promoted ? cib_edit::BannedRole::promoted : cib_edit::BannedRole::any;
-  return move.to.empty() ? cib_edit::ban(cib, move.resource, move.from, {}, role)
-                         : cib_edit::prefer(cib, move.resource, move.to, {}, role);
+  return cib_edit::begin_move(cib, move.resource, move.from, move.to, role);
 }
 
 Result<cib_edit::CibChange> without_constraint(const cib::Document& cib, const Move& move) {
-  return cib_edit::clear_bans(cib, move.resource, move.to.empty() ? move.from : move.to);
+  return cib_edit::end_move(cib, move.resource, move.from, move.to);
 }
 
 Status foresee(const cib::Document& cib, LocalTime now, const Move& move, bool strict) {

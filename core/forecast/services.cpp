@@ -80,9 +80,35 @@ bool is_service(const ClusterState& state, const Resource& resource) {
          resource.agent.standard != "stonith" && !is_disabled(state, resource);
 }
 
+InstanceState state_of(const ClusterState& state, const Resource& instance) {
+  if (instance.running_on.empty()) {
+    return InstanceState::stopped;
+  }
+  if (std::ranges::none_of(instance.running_on, [&](int node) {
+        return state.nodes[static_cast<std::size_t>(node)].online;
+      })) {
+    return InstanceState::lost;
+  }
+  if (instance.failed && !instance.failure_ignored) {
+    return InstanceState::failed;
+  }
+  if (instance.start_pending) {
+    return InstanceState::starting;
+  }
+  return instance.pending_task == "stop" ? InstanceState::stopping : InstanceState::working;
+}
+
+bool works_promoted(const ClusterState& state, const Resource& instance) {
+  return instance.role == Role::promoted && instance.pending_task != "promote" &&
+         instance.pending_task != "demote" && state_of(state, instance) == InstanceState::working;
+}
+
+bool requires_promotion(const Resource& clone) {
+  return clone.promotable && clone.promoted_max > 0 && clone.target_role != Role::unpromoted;
+}
+
 void add_provider(const ClusterState& state, const Resource& instance, Strings& nodes) {
-  const bool is_changing = instance.start_pending || instance.pending_task == "stop";
-  if (is_changing || (instance.failed && !instance.failure_ignored)) {
+  if (state_of(state, instance) != InstanceState::working) {
     return;
   }
   for (const int index : instance.running_on) {
@@ -94,26 +120,30 @@ void add_provider(const ClusterState& state, const Resource& instance, Strings& 
   }
 }
 
-Providers providers_of(const ClusterState& state) {
-  Providers providers;
+void for_each_instance(const ClusterState& state,
+                       const std::function<void(const Service&, int index, bool provides)>& visit) {
   for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
     const Resource& resource = state.resource(index);
     if (!is_service(state, resource)) {
       continue;
     }
+    visit({resource.is_bundle_container ? bundle_around(state, resource)->base : resource.base},
+          index, state_of(state, resource) == InstanceState::working);
     const Resource& top = state.resource(state.top_of(index));
-    add_provider(state, resource,
-                 providers[{resource.is_bundle_container ? bundle_around(state, resource)->base
-                                                         : resource.base}]);
-    const Resource& clone = top.bundled >= 0 ? state.resource(top.bundled) : top;
-    if (clone.promotable && clone.promoted_max > 0 && clone.target_role != Role::unpromoted) {
-      Strings& promoted = providers[{top.base, true}];
-      if (resource.role == Role::promoted && resource.pending_task != "promote" &&
-          resource.pending_task != "demote") {
-        add_provider(state, resource, promoted);
-      }
+    if (requires_promotion(top.bundled >= 0 ? state.resource(top.bundled) : top)) {
+      visit({top.base, true}, index, works_promoted(state, resource));
     }
   }
+}
+
+Providers providers_of(const ClusterState& state) {
+  Providers providers;
+  for_each_instance(state, [&](const Service& service, int index, bool provides) {
+    Strings& nodes = providers[service];
+    if (provides) {
+      add_provider(state, state.resource(index), nodes);
+    }
+  });
   return providers;
 }
 

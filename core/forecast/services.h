@@ -3,6 +3,8 @@
 #pragma once
 
 #include <compare>
+#include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -26,7 +28,21 @@ struct Service {
 /// The nodes that provide each enabled service, sorted. A service without nodes is down.
 using Providers = std::map<Service, Strings>;
 
-/// An instance provides its service from the end of its start until its stop begins or it fails.
+enum class InstanceState : std::uint8_t { stopped, lost, failed, starting, stopping, working };
+
+/// A primitive instance works from the end of its start until its stop begins or it fails. It is
+/// lost if it was last seen on a node that is offline.
+InstanceState state_of(const model::ClusterState& state, const model::Resource& instance);
+/// Whether the instance works in the promoted role, and is not changing its role.
+bool works_promoted(const model::ClusterState& state, const model::Resource& instance);
+/// Whether this is a clone of which an instance should be promoted.
+bool requires_promotion(const model::Resource& clone);
+
+/// Calls `visit` for each instance of each enabled service, with the index of that primitive and
+/// whether it provides the service now.
+void for_each_instance(const model::ClusterState& state,
+                       const std::function<void(const Service&, int index, bool provides)>& visit);
+
 Providers providers_of(const model::ClusterState& state);
 /// Adds the nodes on which the instance is available to the sorted `nodes`.
 void add_provider(const model::ClusterState& state, const model::Resource& instance,

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/hosts/backup.h"
 
+#include <algorithm>
+#include <iterator>
+
 #include <pugixml.hpp>
 
 #include "core/cib/print.h"
-#include "core/cib/redaction.h"
 #include "core/hosts/cluster.h"
 
 namespace mainstay::cli {
 
 Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& files) {
   Procedure procedure{where_nothing_runs(hosts, "unable to restore the configuration"),
+                      where_files_are_writable(hosts),
                       {.announced = {},
                        .hosts = hosts,
                        .action = NodeCommand{"keep-cib-aside"},
@@ -28,13 +31,9 @@ Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& fil
   return procedure;
 }
 
-std::string without_secrets(const cib::Document& cib) {
+std::string without_secrets(const cib::Document& cib, std::vector<cib::MaskedValue>& masked) {
   pugi::xml_document copy;
-  copy.append_copy(cib.root());
-  copy.find_node([](pugi::xml_node node) {
-    cib::redact(node);
-    return false;
-  });
+  std::ranges::move(cib::mask_for_report(copy.append_copy(cib.root())), std::back_inserter(masked));
   std::string text;
   cib::print(text, copy.first_child(), 0);
   return text;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/cib/document.h"
+#include "core/cib/redaction.h"
 #include "core/hosts/procedure.h"
 
 namespace mainstay::cli {
@@ -11,7 +12,7 @@ namespace mainstay::cli {
 /// Refused on hosts where a cluster runs.
 Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& files);
 
-/// The CIB's text, with stars for the values of passwords and the like.
-std::string without_secrets(const cib::Document& cib);
+/// The CIB for a report. Adds the values that it has masked to `masked`.
+std::string without_secrets(const cib::Document& cib, std::vector<cib::MaskedValue>& masked);
 
 }  // namespace mainstay::cli

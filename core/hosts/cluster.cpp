@@ -173,6 +173,14 @@ Procedure add_node(const std::string& host, const Strings& others,
   return procedure;
 }
 
+HostStep where_files_are_writable(const Strings& hosts) {
+  return {.announced = {},
+          .hosts = hosts,
+          .action = NodeCommand{"check-writable"},
+          .failure = "nothing was changed",
+          .skips_older_releases = true};
+}
+
 HostStep where_nothing_runs(const Strings& hosts, const std::string& failure) {
   return {
       .announced = {}, .hosts = hosts, .action = NodeCommand{"check-stopped"}, .failure = failure};

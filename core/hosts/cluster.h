@@ -21,6 +21,8 @@ Procedure destroy_cluster(const Strings& hosts);
 
 /// A step that fails on hosts where a cluster runs, of any manager.
 HostStep where_nothing_runs(const Strings& hosts, const std::string& failure);
+/// Fails if a directory of the cluster's files is read-only. It precedes the first change.
+HostStep where_files_are_writable(const Strings& hosts);
 
 /// One step: the file on all hosts.
 HostStep send_file(const Strings& hosts, const HostFile& file);

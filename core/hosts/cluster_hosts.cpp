@@ -391,7 +391,10 @@ int execute(const Procedure& procedure, Way way) {
     for (const std::string& line : step.announced) {
       print_notice(line);
     }
-    const auto outcomes = do_everywhere(step.hosts, step.action, {}, way);
+    auto outcomes = do_everywhere(step.hosts, step.action, {}, way);
+    if (step.skips_older_releases) {
+      std::erase_if(outcomes, is_older_release);
+    }
     for (const RemoteOutcome& outcome : outcomes) {
       if (!outcome.error && !step.done.empty()) {
         print_notice(outcome.host + ": " + step.done);

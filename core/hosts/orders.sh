@@ -58,7 +58,15 @@ destroy() {
   systemctl stop corosync 2>/dev/null
   systemctl disable corosync-qdevice 2>/dev/null
   [ ! -e "$REMOTE_KEY" ] || { systemctl disable --now mainstay-remoted 2>/dev/null; remove_durably "$REMOTE_KEY"; }
-  remove_durably "$QDEVICE" /var/lib/mainstay/cib/* /etc/corosync/corosync.conf /var/lib/corosync/ringid_* "$RECOVERY_SITES" "$@"
+  # corosync.conf is last, so that a node on which this fails still belongs to its cluster.
+  remove_durably /var/lib/mainstay/cib/* /var/lib/corosync/ringid_* "$RECOVERY_SITES" &&
+    remove_durably "$QDEVICE" /etc/corosync/corosync.conf "$@"
+}
+
+check_writable() {
+  for directory in /etc/corosync /var/lib/corosync /var/lib/mainstay /var/lib/mainstay/cib; do
+    [ ! -d "$directory" ] || [ -w "$directory" ] || fail "$directory is read-only. Make it writable and run the command again"
+  done
 }
 
 # One running corosync notifies all others. It refuses while hosts join or leave.
@@ -288,6 +296,7 @@ case $verb in
   destroy) destroy /etc/corosync/authkey && remove_own_secret ;;
   destroy-but-key) destroy ;;
   reload-corosync) reload_corosync ;;
+  check-writable) check_writable ;;
   check-stopped)
     ! is_active mainstayd corosync pacemaker ||
       fail "the cluster is running on this node. Run 'mainstay cluster stop --all' first"

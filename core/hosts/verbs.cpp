@@ -42,6 +42,7 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"destroy-but-key"},
     {"reload-corosync"},
     {"check-stopped", 0, true},
+    {"check-writable", 0, true},
     {"forget-node", 1},
     {"keep-cib-aside"},
     {"journal", 2, true},

@@ -5,8 +5,11 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/harmless_values.h"
 #include "core/base/secrets.h"
 #include "core/base/shell_quote.h"
+#include "core/cib/options.h"
+#include "core/cib/value_kind.h"
 
 namespace mainstay::ipc {
 namespace {
@@ -24,7 +27,14 @@ std::string without_value(const std::string& argument) {
   return argument.starts_with('-') && argument.size() == 2 ? argument : kHiddenSecret;
 }
 
-std::string shown_argument(const std::string& argument) {
+/// Meta attributes and the options of operations have the same syntax as parameters.
+bool is_harmless_setting(std::string_view name, std::string_view value) {
+  return cib::find_option(cib::OptionOwner::resource, name) != nullptr ||
+         cib::find_option(cib::OptionOwner::operation, name) != nullptr || is_harmless(name, value);
+}
+
+/// `has_parameters`: NAME=VALUE can be a parameter of an agent.
+std::string shown_argument(const std::string& argument, bool has_parameters) {
   if (is_document(argument)) {
     return formatted("[{} bytes]", argument.size());
   }
@@ -32,9 +42,10 @@ std::string shown_argument(const std::string& argument) {
   const bool has_name = equals < argument.find("://");
   const std::string name = has_name ? argument.substr(0, equals + 1) : "";
   const std::string value = argument.substr(name.size());
-  const std::string shown =
-      name +
-      (holds_secret(name.substr(0, equals), value) ? kHiddenSecret : without_url_secrets(value));
+  const bool is_hidden = holds_secret(name.substr(0, equals), value) ||
+                         (has_parameters && has_name && !name.starts_with("--") &&
+                          !is_harmless_setting(name.substr(0, equals), value));
+  const std::string shown = name + (is_hidden ? kHiddenSecret : without_url_secrets(value));
   const bool is_plain =
       !shown.empty() && shown.find_first_of(" \t'\"\\$;&|#()`>") == std::string::npos;
   return is_plain ? shown : shell_quote(shown);
@@ -70,16 +81,26 @@ std::string audited_command(const Strings& argv) {
   std::string line = argv.front().substr(argv.front().rfind('/') + 1);
   // Pacemaker's tools take a name and its value as separate arguments, in any order.
   const bool is_tool = line != "mainstay" && line != "pcs";
+  const bool is_of_meta = std::ranges::count(argv, "--meta") + std::ranges::count(argv, "-m") > 0;
   const bool hides_values = std::ranges::any_of(argv, [&](const std::string& argument) {
-    return is_tool ? !is_document(argument) && names_secret(argument)
+    // stonith_admin takes parameters as -o NAME=VALUE, and crm_resource as -p NAME -v VALUE.
+    const bool sets_parameter =
+        line == "crm_resource" && !is_of_meta &&
+        (argument.starts_with("-p") || argument.starts_with("--set-parameter"));
+    return is_tool ? sets_parameter || argument.starts_with("--option") ||
+                         (!is_document(argument) && names_secret(argument))
                    : argument.starts_with("-p") || argument.starts_with("--code");
   });
+  const bool has_parameters =
+      is_tool || std::ranges::any_of(argv, [](const std::string& argument) {
+        return cib::is_one_of(argument, {"resource", "stonith", "alert", "add-remote"});
+      });
   for (std::size_t i = 1; i < argv.size() && line.size() <= kMaxAuditedCommand; ++i) {
     if (is_condition(argv[i])) {
       continue;
     }
     line += ' ';
-    line += hides_values ? without_value(argv[i]) : shown_argument(argv[i]);
+    line += hides_values ? without_value(argv[i]) : shown_argument(argv[i], has_parameters);
   }
   return abbreviated(std::move(line), kMaxAuditedCommand);
 }

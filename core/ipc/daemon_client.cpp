@@ -116,6 +116,11 @@ Status DaemonClient::receive(std::string& bytes, std::size_t wanted, std::int64_
   return Done{};
 }
 
+bool DaemonClient::is_closed() const {
+  pollfd watched{socket_.get(), POLLIN, 0};
+  return ::poll(&watched, 1, 0) > 0;
+}
+
 Result<Reply> DaemonClient::call(const Request& request, std::optional<Duration> patience,
                                  int interrupt) {
   auto sent = send_all(frame(encode(request, own_command())));

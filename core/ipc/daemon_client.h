@@ -25,6 +25,9 @@ class DaemonClient {
   Result<Reply> call(const Request& request, std::optional<Duration> patience = {},
                      int interrupt = -1);
 
+  /// Whether the daemon has closed the connection. Only between calls.
+  bool is_closed() const;
+
   /// If set, call() invokes it after each second without data.
   std::function<void()> on_wait;
 

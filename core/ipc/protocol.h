@@ -90,10 +90,24 @@ struct ConfirmFenced {
 struct ForgetFencings {
   std::string node;
 };
+/// Lasts from its reply until the connection closes, so it ends with the client's process.
+struct Hold {
+  enum class Kind : std::uint8_t {
+    /// A turn in the resource's queue on this node. No other action of it runs meanwhile. For root.
+    resource,
+    /// All nodes can see in kProceduresAttribute that a command of this name is running.
+    procedure,
+  };
+  Kind kind = Kind::resource;
+  std::string name;
+  Duration limit{0};  ///< of a turn: it ends after this time at the latest
+};
+/// A private attribute: the names of the node's running procedures, separated by blanks.
+inline constexpr const char* kProceduresAttribute = "#mainstay-procedures";
 
-using Request =
-    std::variant<QueryStatus, QueryTimes, QueryCounters, QueryDone, ChangeCib, ReplaceCib,
-                 ChangeAttribute, AwaitIdle, AwaitChange, FenceNode, ConfirmFenced, ForgetFencings>;
+using Request = std::variant<QueryStatus, QueryTimes, QueryCounters, QueryDone, ChangeCib,
+                             ReplaceCib, ChangeAttribute, AwaitIdle, AwaitChange, FenceNode,
+                             ConfirmFenced, ForgetFencings, Hold>;
 
 struct ClusterStatus : model::ClusterStatus {
   std::string membership;  ///< "corosync" or "standalone"

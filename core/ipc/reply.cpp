@@ -55,6 +55,8 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec("hosts", status.view.hosts);
   codec("members", status.view.members);
   codec("configured", status.view.configured);
+  codec.added("device_votes", status.view.quorum.device_votes);
+  codec.added("quorum_shrinks", status.view.quorum.shrinks);
   codec("dc", status.dc);
   codec("idle", status.idle);
   codec.added("stale", status.stale);

@@ -117,10 +117,26 @@ static void fields(Codec& codec, ForgetFencings& forget) {
   codec("node", forget.node);
 }
 
+static void fields(Codec& codec, Hold& hold) {
+  static constexpr std::array kKinds{"resource", "procedure"};
+  constexpr std::size_t kMaxProcedureName = 24;
+  codec("kind", Named{hold.kind, kKinds});
+  codec("name", hold.name);
+  codec("limit_ms", hold.limit);
+  codec.require(hold.limit >= Duration{0} && hold.limit <= std::chrono::hours(24),
+                "'limit_ms' must be between 0 and 24 hours");
+  codec.require(
+      hold.kind == Hold::Kind::resource ||
+          (!hold.name.empty() && hold.name.size() <= kMaxProcedureName &&
+           hold.name.find_first_not_of("abcdefghijklmnopqrstuvwxyz-") == std::string::npos),
+      "'name' is not the name of a procedure");
+}
+
 static void fields(Codec& codec, Request& request) {
-  static constexpr std::array kTypes{
-      "status",    "times",      "counters",     "done",  "change",         "replace",
-      "attribute", "await-idle", "await-change", "fence", "confirm-fenced", "forget-fencings"};
+  static constexpr std::array kTypes{"status",       "times",   "counters",       "done",
+                                     "change",       "replace", "attribute",      "await-idle",
+                                     "await-change", "fence",   "confirm-fenced", "forget-fencings",
+                                     "hold"};
   codec.alternative("request", request, kTypes);
   std::visit([&](auto& each) { fields(codec, each); }, request);
 }

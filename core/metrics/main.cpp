@@ -48,21 +48,24 @@ Status add_cluster(metrics::Exposition& to) {
   if (!counters) {
     return counters.error();
   }
-  const auto cib = cib::Document::parse(status->cib, "the cluster's CIB");
+  auto cib = cib::Document::parse(status->cib, "the cluster's CIB");
   if (!cib || !status->status) {
     return cib ? fail(Errc::corrupt,
                       "mainstayd returned no cluster status. Check 'mainstay status'")
                : cib.error();
   }
-  const auto view = report::make_status_view(*cib, *status->status, local_now());
+  const cib_edit::Snapshot at{.cib = std::move(*cib), .now = local_now()};
+  auto view = report::make_status_view(at.cib, *status->status, at.now);
   if (!view) {
     return view.error();
   }
   metrics::add_mainstay(to, view->cluster, times->times);
   to.append(counters->detail);
+  const std::string xml =
+      report::mon_legacy_xml(*view, {.sections = report::Sections::usual(true)});
+  report::assess_health(*view, at);
   metrics::add_health(to, *view);
-  return metrics::add_pacemaker(
-      to, report::mon_legacy_xml(*view, {.sections = report::Sections::usual(true)}), *cib);
+  return metrics::add_pacemaker(to, xml, at.cib);
 }
 
 Status add_corosync(metrics::Exposition& to) {

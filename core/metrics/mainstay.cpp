@@ -80,6 +80,11 @@ void add_health(Exposition& to, const report::StatusView& view) {
   };
   to.begin("mainstay_resource_down", "gauge", "Whether a resource should run but does not");
   add(false);
+  to.begin("mainstay_resource_degraded", "gauge",
+           "Whether a running resource lacks an instance or cannot fail over as configured");
+  for (const auto& [id, service] : view.health) {
+    to.add({{"resource", id}}, service.condition() == forecast::Condition::degraded ? 1 : 0);
+  }
   to.begin("mainstay_fence_device_down", "gauge", "Whether an enabled fence device is not started");
   add(true);
 }

@@ -184,6 +184,7 @@ void ClusterRole::on_view(const model::View& view) {
   if (is_first) {
     node_.handle(controller::AttributeSet{
         {.name = model::kVersionAttribute, .value = node_.settings().version, .is_private = true}});
+    node_.holds().publish_procedures();
   }
   announce_watchdog(view);
   release_early_requests();
@@ -363,6 +364,12 @@ void ClusterRole::on_request(std::uint64_t id, ipc::Request&& request, const Pee
   } else if (const auto* done = std::get_if<ipc::QueryDone>(&request)) {
     const bool is_done = controller_ && controller_->has_done(key_of(peer.user, done->once));
     answer(id, {.detail = is_done ? "yes" : ""});
+  } else if (const auto* hold = std::get_if<ipc::Hold>(&request)) {
+    if (peer.remote_node.empty()) {
+      node_.holds().add(id, *hold, peer);
+    } else {
+      answer(id, {.error = fail(Errc::unsupported, "a remote node cannot relay this request")});
+    }
   } else if (std::holds_alternative<ipc::QueryCounters>(request)) {
     answer(id, {.detail = counters_.text()});
   } else {
@@ -374,6 +381,7 @@ void ClusterRole::on_request(std::uint64_t id, ipc::Request&& request, const Pee
 void ClusterRole::on_client_gone(std::uint64_t id) {
   audit_.abandoned(id);
   subscribers_.remove(id);
+  node_.holds().remove(id);
   node_.handle(controller::ClientGone{id});
 }
 

@@ -33,6 +33,8 @@ Node::Node(Host host, const Settings& settings, Service service)
       settings_(settings),
       state_(settings.run_dir, service.restart_file),
       executor_(host_.system, executor_options(settings, state_)),
+      holds_(host_.system.loop, executor_, host_.clients,
+             [this](const auto& update) { handle(controller::AttributeSet{update}); }),
       watchdog_(host_.system, host_.watchdog, state_.last_feed,
                 [this] { return role_->is_in_contact(); }),
       restart_file_(host_.system.files, state_),

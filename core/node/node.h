@@ -8,6 +8,7 @@
 
 #include "core/base/while_alive.h"
 #include "core/executor/agent_executor.h"
+#include "core/node/holds.h"
 #include "core/node/restart_query.h"
 #include "core/node/restart_record_file.h"
 #include "core/node/role.h"
@@ -60,6 +61,7 @@ class Node {
   const Settings& settings() const { return settings_; }
   const executor::Executor& executor() const { return executor_; }
   const SelfCheck& self_check() const { return self_check_; }
+  Holds& holds() { return holds_; }
   Watchdog& watchdog() { return watchdog_; }
   RestartRecordFile& restart_file() { return restart_file_; }
 
@@ -83,6 +85,7 @@ class Node {
   RestartState state_;
   Role* role_ = nullptr;
   executor::AgentExecutor executor_;
+  Holds holds_;
   Watchdog watchdog_;
   RestartRecordFile restart_file_;
   RestartQuery restart_query_;

@@ -8,12 +8,21 @@
 #include "core/cib_edit/attributes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/history.h"
+#include "core/cib_edit/procedure_marks.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::operations {
 namespace {
 
 using cib_edit::CibChange;
+using cib_edit::kDrillAttribute;
+
+/// The record of a release that spells the standby as cib_edit::kProcedureStandby.
+constexpr const char* kOwnStandbyRecord = "standby own";
+
+std::string attribute_of(const cib::Document& cib, const std::string& node, const char* name) {
+  return cib_edit::nvpair_value(cib_edit::find_node(cib, node), "instance_attributes", name);
+}
 
 Result<CibChange> set_on_node(const cib::Document& cib, const std::string& node,
                               const Options& values) {
@@ -72,13 +81,12 @@ const char* fault_name(Fault fault) {
 
 std::optional<DrillTarget> drill_record(const cib::Document& cib) {
   for (const std::string& node : cib_edit::node_names(cib)) {
-    const std::string value = cib_edit::nvpair_value(cib_edit::find_node(cib, node),
-                                                     "instance_attributes", kDrillAttribute);
+    const std::string value = attribute_of(cib, node, kDrillAttribute);
     std::string_view rest = value;
     const std::string_view name = take_until(rest, ' ');
     for (const Fault fault : {Fault::resource, Fault::standby, Fault::fence}) {
       if (name == fault_name(fault)) {
-        return DrillTarget{fault, node, std::string(rest)};
+        return DrillTarget{fault, node, fault == Fault::resource ? std::string(rest) : ""};
       }
     }
   }
@@ -90,7 +98,7 @@ Result<CibChange> begin_drill(const cib::Document& cib, const DrillTarget& targe
   if (target.fault == Fault::resource) {
     values[kDrillAttribute] += " " + target.resource;
   } else if (target.fault == Fault::standby) {
-    values["standby"] = "on";
+    values = {{kDrillAttribute, kOwnStandbyRecord}, {"standby", cib_edit::kProcedureStandby}};
   }
   return set_on_node(cib, target.node, values);
 }
@@ -98,7 +106,10 @@ Result<CibChange> begin_drill(const cib::Document& cib, const DrillTarget& targe
 Result<CibChange> end_fault(const cib::Document& cib, const model::ClusterState& state,
                             const DrillTarget& target) {
   if (target.fault == Fault::standby) {
-    return set_on_node(cib, target.node, {{"standby", ""}});
+    const bool is_confirmed =
+        attribute_of(cib, target.node, kDrillAttribute) == kOwnStandbyRecord &&
+        attribute_of(cib, target.node, "standby") != cib_edit::kProcedureStandby;
+    return is_confirmed ? CibChange{} : set_on_node(cib, target.node, {{"standby", ""}});
   }
   if (target.fault == Fault::fence || !cib_edit::find_resource(cib, target.resource)) {
     return CibChange{};

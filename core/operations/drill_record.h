@@ -11,7 +11,6 @@
 
 namespace mainstay::operations {
 
-inline constexpr const char* kDrillAttribute = "mainstay-drill";
 inline constexpr const char* kDrillConstraintPrefix = "mainstay-drill-";
 
 enum class Fault : std::uint8_t { resource, standby, fence };
@@ -32,7 +31,8 @@ std::optional<DrillTarget> drill_record(const cib::Document& cib);
 /// Records the drill. For Fault::standby, the same change also causes the fault.
 Result<cib_edit::CibChange> begin_drill(const cib::Document& cib, const DrillTarget& target);
 
-/// Ends the standby, or clears the failure. A failure that no monitor has found yet is probed.
+/// Ends the standby unless an administrator has confirmed it, or clears the failure. A failure that
+/// no monitor has found yet is probed.
 Result<cib_edit::CibChange> end_fault(const cib::Document& cib, const model::ClusterState& state,
                                       const DrillTarget& target);
 

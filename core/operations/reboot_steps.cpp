@@ -12,18 +12,23 @@
 #include "core/base/printable.h"
 #include "core/cib_edit/attributes.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/procedure_marks.h"
+#include "core/forecast/health.h"
 #include "core/operations/drill_record.h"
 
 namespace mainstay::operations {
 namespace {
 
+using cib_edit::kRebootAttribute;
+
+constexpr std::size_t kMaxAcceptedDegraded = 100;
 constexpr std::array kStageNames = {"pending", "draining", "rebooting", "restoring", "done"};
 
 const char* stage_name(RebootStage stage) {
   return kStageNames.at(static_cast<std::size_t>(stage));
 }
 
-/// "rebooting force keep-standby boot=ID down=Web down=VIP".
+/// "rebooting force keep-standby boot=ID down=Web down=VIP degraded=Db,Web own-standby".
 std::string record_value(const RebootRecord& record) {
   if (record.stage == RebootStage::done) {
     return "";
@@ -35,7 +40,10 @@ std::string record_value(const RebootRecord& record) {
   for (const std::string& service : record.accepted_down) {
     value += " down=" + service;
   }
-  return value;
+  if (record.accepted_degraded) {
+    value += " degraded=" + join(*record.accepted_degraded, ",");
+  }
+  return value + (record.has_own_standby ? " own-standby" : "");
 }
 
 /// A value that is missing or has no known stage gives RebootStage::done.
@@ -51,7 +59,12 @@ RebootRecord stored_record(const cib::Document& cib, const std::string& node) {
     const std::string_view name = take_until(word, '=');
     record.is_forced = record.is_forced || name == "force";
     record.keeps_standby = record.keeps_standby || name == "keep-standby";
-    if (name == "boot") {
+    record.has_own_standby = record.has_own_standby || name == "own-standby";
+    if (name == "degraded") {
+      for (record.accepted_degraded.emplace(); !word.empty();) {
+        record.accepted_degraded->emplace_back(take_until(word, ','));
+      }
+    } else if (name == "boot") {
       record.boot_id = word;
     } else if (name == "down") {
       record.accepted_down.emplace_back(word);
@@ -108,9 +121,14 @@ Result<cib_edit::CibChange> store_records(const cib::Document& cib,
   for (const RebootRecord& record : records) {
     const RebootRecord old = stored_record(cib, record.node);
     Options values = {{kRebootAttribute, record_value(record)}};
+    const bool is_confirmed =
+        old.has_own_standby &&
+        cib_edit::nvpair_value(cib_edit::find_node(cib, record.node), "instance_attributes",
+                               "standby") != cib_edit::kProcedureStandby;
     if (record.stage == RebootStage::draining) {
-      values["standby"] = "on";
-    } else if (holds_standby(old.stage) && !holds_standby(record.stage) && !old.keeps_standby) {
+      values["standby"] = record.has_own_standby ? cib_edit::kProcedureStandby : "on";
+    } else if (holds_standby(old.stage) && !holds_standby(record.stage) && !old.keeps_standby &&
+               !is_confirmed) {
       values["standby"] = "";
     }
     const auto change = cib_edit::set_attributes(
@@ -140,6 +158,11 @@ Result<RebootPlan> plan_reboot(const forecast::Situation& cluster, const RebootR
   }
   plan.actions = result->actions;
   plan.record.keeps_standby = node->standby;
+  plan.record.has_own_standby = !node->standby;
+  if (Strings degraded = services_in(forecast::health_of(cluster), forecast::Condition::degraded);
+      degraded.size() <= kMaxAcceptedDegraded) {
+    plan.record.accepted_degraded = std::move(degraded);
+  }
   plan.record.accepted_down = forecast::services_down(result->after);
   return plan;
 }
@@ -161,7 +184,7 @@ Strings failed_on(const model::ClusterState& state, const std::string& node) {
   return {names.begin(), names.end()};
 }
 
-std::string reboot_text(const std::vector<RebootPlan>& plans) {
+std::string reboot_text(const std::vector<RebootPlan>& plans, bool has_stopped) {
   std::string text;
   for (const auto& [record, actions, obstacle] : plans) {
     text += formatted("{}: {}{}\n", printable(record.node), stage_name(record.stage),
@@ -172,10 +195,15 @@ std::string reboot_text(const std::vector<RebootPlan>& plans) {
       text += formatted("  Expected actions: {}\n", printable(forecast::short_list(actions)));
     }
   }
+  if (has_stopped) {
+    text +=
+        "The rolling reboot has failed or was interrupted. Continue it with --resume, or end it "
+        "with --abort.\n";
+  }
   return plans.empty() ? "No rolling reboot is in progress.\n" : text;
 }
 
-std::string reboot_json(const std::vector<RebootPlan>& plans) {
+std::string reboot_json(const std::vector<RebootPlan>& plans, bool has_stopped) {
   OrderedJson nodes = OrderedJson::array();
   for (const auto& [record, actions, obstacle] : plans) {
     nodes.push_back({{"node", record.node},
@@ -184,7 +212,7 @@ std::string reboot_json(const std::vector<RebootPlan>& plans) {
                      {"expected_actions", actions},
                      {"refusal", obstacle}});
   }
-  return to_document({{"nodes", nodes}});
+  return to_document({{"nodes", nodes}, {"stopped", has_stopped}});
 }
 
 }  // namespace mainstay::operations

@@ -4,13 +4,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "core/cib_edit/cib_change.h"
 #include "core/forecast/forecast.h"
 
 namespace mainstay::operations {
-
-inline constexpr const char* kRebootAttribute = "mainstay-reboot";
 
 /// A node that is done has no record.
 enum class RebootStage : std::uint8_t { pending, draining, rebooting, restoring, done };
@@ -22,6 +21,9 @@ struct RebootRecord {
   bool keeps_standby = false;  ///< the node was in standby before
   Strings accepted_down = {};  ///< services that were down before, or that --force gives up
   std::string boot_id = {};    ///< of the node before its reboot
+  /// The services that were degraded before. None: it is unknown, or they were too many.
+  std::optional<Strings> accepted_degraded = {};
+  bool has_own_standby = false;  ///< it is spelled as cib_edit::kProcedureStandby
   bool operator==(const RebootRecord&) const = default;
 };
 
@@ -29,7 +31,8 @@ struct RebootRecord {
 std::vector<RebootRecord> reboot_records(const cib::Document& cib, const std::string& local_node);
 
 /// Stores the records. A node is put in standby for RebootStage::draining, and is taken out of it
-/// when it goes from there or from RebootStage::rebooting to any stage but the latter.
+/// when it goes from there or from RebootStage::rebooting to any stage but the latter. A standby
+/// that an administrator has confirmed meanwhile remains.
 Result<cib_edit::CibChange> store_records(const cib::Document& cib,
                                           const std::vector<RebootRecord>& records);
 
@@ -49,8 +52,9 @@ Strings unexpectedly_down(const model::ClusterState& state, const RebootRecord& 
 /// The resources that have a failure on the node.
 Strings failed_on(const model::ClusterState& state, const std::string& node);
 
-/// One line or entry for each node, with the stage of its record.
-std::string reboot_text(const std::vector<RebootPlan>& plans);
-std::string reboot_json(const std::vector<RebootPlan>& plans);
+/// One line or entry for each node, with the stage of its record. `has_stopped`: no process is
+/// working on these records.
+std::string reboot_text(const std::vector<RebootPlan>& plans, bool has_stopped = false);
+std::string reboot_json(const std::vector<RebootPlan>& plans, bool has_stopped = false);
 
 }  // namespace mainstay::operations

@@ -199,6 +199,50 @@ Result<DrillPlan> begin_agreed(const Invocation& invocation, const DrillPlan& ag
   return begun ? Result<DrillPlan>(std::move(plan)) : begun.error();
 }
 
+Status end_fault_and_await_node(const Invocation& invocation, ClusterWatch& watch,
+                                const DrillTarget& target, Way way) {
+  // Clearing a failure in the middle of its recovery would leave that recovery unfinished.
+  const Status idle = target.fault == Fault::standby ? Done{} : watch.until_idle();
+  const Status ended = apply_edits(invocation, [&](const Snapshot& at) {
+    const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
+    return state ? operations::end_fault(at.cib, *state, target) : state.error();
+  });
+  return !ended ? ended : idle ? await_rejoin(watch, target.node, way) : idle;
+}
+
+/// Returns the services to their nodes in `before`, if it has any, and removes the drill's record.
+Status fail_back_and_end(const Invocation& invocation, ClusterWatch& watch,
+                         const Providers& before) {
+  Status done = apply_edits(invocation, [&](const Snapshot& at) {
+    return operations::fail_back(at.cib, before, at.now);
+  });
+  done = done ? watch.until_idle() : done;
+  const Status removed =
+      apply_edits(invocation, [](const Snapshot& at) { return operations::end_drill(at.cib); });
+  return !removed ? removed : done ? watch.until_idle() : done;
+}
+
+struct Restoration {
+  Status restored = Done{};
+  Status redundant = Done{};
+};
+
+/// `degraded`: the services that were degraded before the drill. None: do not wait for redundancy.
+Restoration restore(const Invocation& invocation, ClusterWatch& watch, const DrillTarget& target,
+                    const Providers& before, const std::optional<Strings>& degraded, Way way) {
+  Restoration result{end_fault_and_await_node(invocation, watch, target, way)};
+  if (!result.restored) {
+    return result;
+  }
+  // A promoted role can return only to a replica that is ready.
+  result.redundant = degraded ? watch.until_redundant(*degraded) : Done{};
+  result.restored = fail_back_and_end(invocation, watch, result.redundant ? before : Providers());
+  if (degraded && result.restored && result.redundant) {
+    result.redundant = watch.until_redundant(*degraded);
+  }
+  return result;
+}
+
 }  // namespace
 
 Result<std::vector<DrillPlan>> plan_drills(const Snapshot& at, std::vector<DrillTarget> targets) {
@@ -225,33 +269,21 @@ Result<std::vector<DrillPlan>> plan_drills(const Snapshot& at, std::vector<Drill
 }
 
 Status restore_after_drill(const Invocation& invocation, ClusterWatch& watch,
-                           const DrillTarget& target, const Providers& before, Way way) {
-  // Clearing a failure in the middle of its recovery would leave that recovery unfinished.
-  Status done = target.fault == Fault::standby ? Done{} : watch.until_idle();
-  const Status ended = apply_edits(invocation, [&](const Snapshot& at) {
-    const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
-    return state ? operations::end_fault(at.cib, *state, target) : state.error();
-  });
-  done = !ended ? ended : done ? await_rejoin(watch, target.node, way) : done;
-  if (!done) {
-    return done;
-  }
-  done = apply_edits(invocation, [&](const Snapshot& at) {
-    return operations::fail_back(at.cib, before, at.now);
-  });
-  done = done ? watch.until_idle() : done;
-  const Status removed =
-      apply_edits(invocation, [](const Snapshot& at) { return operations::end_drill(at.cib); });
-  return !removed ? removed : done ? watch.until_idle() : done;
+                           const DrillTarget& target, Way way) {
+  const Status ended = end_fault_and_await_node(invocation, watch, target, way);
+  return ended ? fail_back_and_end(invocation, watch, {}) : ended;
 }
 
 DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch, const DrillPlan& agreed,
                       const DrillOptions& options) {
   Providers before;
+  Strings degraded;
   std::vector<fencing::PastFencing> fencings;
   const Status ready = watch.until("the cluster to settle", [&](const Observation& now) {
     before = forecast::providers_of(now.state);
     fencings = now.snapshot.cluster->past_fencings;
+    degraded =
+        now.is_idle() ? services_in(health_in(now), forecast::Condition::degraded) : Strings();
     return now.is_idle();
   });
   operations::Timeline timeline;
@@ -280,8 +312,9 @@ DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch, const D
   watch.survives_first_signal = true;
   timeline = {};
   timeline.observe(latest, monotonic_now());
-  const Status restored = restore_after_drill(
-      invocation, watch, plan->target, options.fails_back ? before : Providers(), options.way);
+  const auto [restored, redundant] =
+      restore(invocation, watch, plan->target, options.fails_back ? before : Providers(),
+              done ? std::optional(degraded) : std::nullopt, options.way);
   watch.on_observation = nullptr;
   watch.survives_first_signal = false;
   result.restore_outages = timeline.outages();
@@ -293,6 +326,9 @@ DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch, const D
   if (!done || !restored || !forecast::services_down(latest).empty()) {
     result.outcome = DrillOutcome::failed;
     result.reason = done ? "the previous state was not restored" : done.error().context;
+  } else if (!redundant) {
+    result.outcome = DrillOutcome::failed;
+    result.reason = "the redundancy was not restored: " + redundant.error().context;
   }
   return result;
 }

@@ -22,10 +22,9 @@ struct DrillOptions {
 operations::DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch,
                                   const operations::DrillPlan& agreed, const DrillOptions& options);
 
-/// Ends the fault of a recorded drill, waits for its node, and removes the record. The services
-/// return to their nodes in `before`, if it has any. The record stays if the fault has not ended.
+/// Ends the fault of a recorded drill, waits for its node, and removes the record. The record stays
+/// if the fault has not ended.
 Status restore_after_drill(const Invocation& invocation, ClusterWatch& watch,
-                           const operations::DrillTarget& target, const forecast::Providers& before,
-                           Way way);
+                           const operations::DrillTarget& target, Way way);
 
 }  // namespace mainstay::cli

@@ -10,7 +10,9 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib_edit/procedure_marks.h"
 #include "core/client/held_signals.h"
+#include "core/client/holds.h"
 #include "core/client/planned.h"
 #include "core/config_yaml/target_roles.h"
 #include "core/report/name_list.h"
@@ -107,13 +109,14 @@ class FileApplier {
     const HeldSignals signals;
     const CibAccess access = invocation_.cib();
     const bool is_partial = planner_.may_be_restricted();
+    const RunningProcedure running(invocation_, cib_edit::procedure::kApply);
     config_yaml::RoleChange disabling;
     const auto disabled = access.change(read_, [&](const Snapshot& at) -> Result<CibChange> {
       if (const auto change = first_change(at); !change) {
         return change.error();
       }
-      disabling =
-          config_yaml::set_target_roles(at.cib, stopped_roles(plan_.stopped_first), is_partial);
+      disabling = config_yaml::pause_primitives(at.cib, plan_.stopped_first,
+                                                running.mark_in(at.cib), is_partial);
       return CibChange{disabling.edits, {}, {}};
     });
     if (!disabled) {
@@ -131,9 +134,10 @@ class FileApplier {
     if (code != kDone) {
       const auto restored = access.change([&](const Snapshot& at) {
         return CibChange{
-            config_yaml::set_target_roles(at.cib, disabling.previous, is_partial).edits, {}, {}};
+            config_yaml::resume_primitives(at.cib, disabling.previous, is_partial), {}, {}};
       });
-      print_notice(restored ? "Restored the target role of " + names
+      print_notice(restored ? "Restored the target role of " + names +
+                                  ", unless another command has set it"
                             : "The resources are still disabled. Repeat the command, or run: "
                               "mainstay resource enable " +
                                   join(plan_.stopped_first, " "));

@@ -145,9 +145,9 @@ Status FilePlanner::plan_stops(const Snapshot& at, FilePlan& plan) const {
     return Done{};
   }
   plan.stopped_first.assign(active.begin(), active.end());
-  const auto disabling =
-      config_yaml::set_target_roles(at.cib, stopped_roles(plan.stopped_first), false);
-  const auto stops = report::plan_change(at.cib, {disabling.edits, {}, {}}, at.now);
+  const auto stops = report::plan_change(
+      at.cib, {config_yaml::pause_primitives(at.cib, plan.stopped_first, "", false).edits, {}, {}},
+      at.now);
   if (!stops) {
     return stops.error();
   }
@@ -174,7 +174,8 @@ Result<FilePlan> FilePlanner::plan(const Snapshot& at, const forecast::Assumptio
   auto proposal = config_yaml::propose(at.cib, file_, lookup,
                                        {.force = invocation_->force,
                                         .may_add_nodes = is_file,
-                                        .may_be_partial = may_be_restricted()});
+                                        .may_be_partial = may_be_restricted(),
+                                        .restricted_user = at.is_partial ? user_name() : ""});
   if (!proposal) {
     return proposal.error();
   }
@@ -184,6 +185,7 @@ Result<FilePlan> FilePlanner::plan(const Snapshot& at, const forecast::Assumptio
   if (!*validation_) {
     return validation_->error();
   }
+  std::ranges::copy(proposal->lost_state, std::back_inserter(proposal->change.warnings));
   std::ranges::copy(**validation_, std::back_inserter(proposal->change.warnings));
   FilePlan result{.proposal = std::move(*proposal)};
   const bool stops_first =
@@ -201,14 +203,6 @@ Result<FilePlan> FilePlanner::plan(const Snapshot& at, const forecast::Assumptio
       cib::md5_hex(result.actions.digest + report::configuration_version(at.cib) +
                    config_yaml::difference_text(result.proposal.differences));
   return result;
-}
-
-Options stopped_roles(const Strings& ids) {
-  Options roles;
-  for (const std::string& id : ids) {
-    roles[id] = "Stopped";
-  }
-  return roles;
 }
 
 }  // namespace mainstay::cli

@@ -52,7 +52,4 @@ class FilePlanner {
   std::optional<Result<Strings>> validation_;
 };
 
-/// The argument of config_yaml::set_target_roles() that disables the primitives.
-Options stopped_roles(const Strings& ids);
-
 }  // namespace mainstay::cli

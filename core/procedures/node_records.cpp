@@ -3,9 +3,13 @@
 
 #include <sys/stat.h>
 
+#include <map>
+
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/cib/value_changes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/client/acting_user.h"
 #include "core/config_yaml/export.h"
@@ -58,16 +62,52 @@ Result<std::string> cluster_latency(const Invocation& invocation, const Snapshot
   return to_line(rows);
 }
 
-Result<std::string> checkpoint_rows() {
+/// "primitive Web: ip, cidr_netmask; cluster: maintenance-mode". It has no values.
+std::string change_summary(const cib::Document& before, const cib::Document& after) {
+  std::map<std::string, Strings> names;
+  for (const cib::ValueChange& each :
+       cib::AffectedValues(before).changes_to(cib::AffectedValues(after))) {
+    names[each.object].push_back(each.name);
+  }
+  constexpr std::size_t kShown = 3;
+  Strings parts;
+  for (const auto& [object, changed] : names) {
+    if (parts.size() == kShown) {
+      parts.push_back(formatted("and {} more", names.size() - kShown));
+      break;
+    }
+    parts.push_back(changed.size() > 2 ? object : formatted("{}: {}", object, join(changed, ", ")));
+  }
+  return join(parts, "; ");
+}
+
+/// Each row describes the change that led to the checkpoint, as far as the budget allows.
+Result<std::string> checkpoint_rows(const cib::User& user) {
   const auto all = checkpoints();
   if (!all) {
     return all.error();
   }
+  off_t budget = off_t{8} << 20U;  // bytes
   Json rows = Json::array();
+  Result<cib::Document> later = Error{};
   for (const cib_store::Generation& each : *all) {
-    if (struct stat file{}; ::stat(each.path.c_str(), &file) == 0) {
-      rows.push_back({{"number", each.number}, {"at", std::int64_t{file.st_mtime} * 1000}});
+    struct stat file {};
+    if (::stat(each.path.c_str(), &file) != 0) {
+      continue;
     }
+    budget -= file.st_size;
+    auto past = budget >= 0 ? load_checkpoint(std::to_string(each.number)) : Error{};
+    if (past && !user.privileged && !may_read_everything(*past, user)) {
+      past = Error{};
+    }
+    if (past && later) {
+      rows.back()["change"] = change_summary(*past, *later);
+    }
+    rows.push_back({{"number", each.number},
+                    {"at", std::int64_t{file.st_mtime} * 1000},
+                    {"user", past ? past->attribute("update-user") : ""},
+                    {"change", ""}});
+    later = std::move(past);
   }
   return to_line(rows);
 }
@@ -121,7 +161,7 @@ Result<std::string> node_record(const Invocation& invocation, const Snapshot& at
   if (const Status allowed = may_read_everything(at.cib, user); !allowed) {
     return allowed.error();
   }
-  return topic == "checkpoints" ? checkpoint_rows() : checkpoint_as_yaml(user, subject);
+  return topic == "checkpoints" ? checkpoint_rows(user) : checkpoint_as_yaml(user, subject);
 }
 
 }  // namespace mainstay::cli

@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/duration.h"
 #include "core/cib/value_kind.h"
 #include "core/client/change_wait.h"
@@ -22,6 +23,7 @@ namespace {
 using corosync_conf::ConfSection;
 
 constexpr Duration kWatchTick{500};
+constexpr Duration kReplicationGrace = std::chrono::minutes(2);
 
 std::uint32_t conf_number(const ConfSection& section, const char* name, std::uint32_t usual) {
   // auto_tie_breaker_node can be a list, of which the first counts here.
@@ -76,6 +78,18 @@ forecast::Situation situation_of(const Snapshot& snapshot, const model::ClusterS
       snapshot.cluster ? quorum_critical_nodes(snapshot.cluster->view) : std::set<std::string>()};
 }
 
+forecast::Health health_in(const Observation& now) {
+  return now.snapshot.is_partial ? forecast::Health()
+                                 : forecast::health_of(situation_of(now.snapshot, now.state));
+}
+
+ClusterWatch::ClusterWatch(const Invocation& invocation, Duration timeout, const char* procedure)
+    : invocation_(invocation), timeout_(timeout), began_(wall_now()) {
+  if (procedure != nullptr) {
+    running_.emplace(invocation, procedure);
+  }
+}
+
 Result<Observation> ClusterWatch::observe() const {
   const TimePoint at = monotonic_now();
   auto snapshot = invocation_.cib().load_now();
@@ -115,6 +129,9 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
     } else {
       current->at = monotonic_now();
     }
+    if (running_) {
+      running_->renew();
+    }
     if (current && on_observation) {
       on_observation(*current);
     }
@@ -128,12 +145,13 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
       return Error{std::make_error_code(std::errc::interrupted), "interrupted"};
     }
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(monotonic_now() - begin);
-    const std::string activity =
-        current ? join(current->snapshot.cluster->in_flight, ", ") : current.error().context;
+    const std::string activity = current
+                                     ? forecast::short_list(current->snapshot.cluster->in_flight)
+                                     : current.error().context;
     if (waited >= timeout_) {
       return fail(Errc::timed_out,
-                  formatted("timed out after {} s while waiting for {}. Check 'mainstay status'",
-                            waited.count(), goal));
+                  formatted("timed out after {} s while waiting for {}{}. Check 'mainstay status'",
+                            waited.count(), goal, activity.empty() ? "" : " (" + activity + ")"));
     }
     line.show(activity);
   }
@@ -141,6 +159,40 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
 
 Status ClusterWatch::until_idle() {
   return until("the cluster to settle", [](const Observation& now) { return now.is_idle(); });
+}
+
+Status ClusterWatch::until_complete(const Shortfall& shortfall, Duration grace) {
+  TimePoint last_busy = monotonic_now();
+  return until("all instances to be ready", [&](const Observation& now) -> Result<bool> {
+    if (!now.is_idle()) {
+      last_busy = now.at;
+      return false;
+    }
+    const std::string missing = shortfall(now);
+    const bool has_given_up =
+        std::ranges::any_of(now.state.failed_operations, [&](const auto& failed) {
+          return failed.task == "start" && failed.last_change >= to_unix_seconds(began_);
+        });
+    if (!missing.empty() && (has_given_up || now.at - last_busy > grace)) {
+      return fail(Errc::conflict, missing + ". For the cause, run: mainstay status");
+    }
+    return missing.empty();
+  });
+}
+
+Status ClusterWatch::until_redundant(const Strings& accepted) {
+  return until_complete(
+      [&accepted](const Observation& now) {
+        Strings problems;
+        for (const auto& [id, service] : health_in(now)) {
+          if (service.condition() == forecast::Condition::degraded &&
+              std::ranges::count(accepted, id) == 0) {
+            problems.push_back(id + " " + forecast::degradation_text(service));
+          }
+        }
+        return forecast::short_list(problems);
+      },
+      std::min(kReplicationGrace, timeout_ / 2));
 }
 
 Result<Duration> timeout_option(const Invocation& invocation, Duration usual) {

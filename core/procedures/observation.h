@@ -6,8 +6,9 @@
 #include <optional>
 
 #include "core/client/held_signals.h"
+#include "core/client/holds.h"
 #include "core/client/invocation.h"
-#include "core/forecast/forecast.h"
+#include "core/forecast/health.h"
 
 namespace mainstay::cli {
 
@@ -25,20 +26,33 @@ TimePoint monotonic_now();
 /// `state` was read from the snapshot. Queries corosync if the cluster has a quorum device.
 forecast::Situation situation_of(const Snapshot& snapshot, const model::ClusterState& state);
 
+/// Empty if ACLs hide a part of the CIB.
+forecast::Health health_in(const Observation& now);
+
 /// While it exists, Ctrl-C and other termination signals end only the current wait.
 class ClusterWatch {
  public:
   /// True ends the wait, and so does an error.
   using Condition = std::function<Result<bool>(const Observation&)>;
 
-  ClusterWatch(const Invocation& invocation, Duration timeout)
-      : invocation_(invocation), timeout_(timeout) {}
+  /// `procedure`: see RunningProcedure; null if the command has changed nothing.
+  ClusterWatch(const Invocation& invocation, Duration timeout, const char* procedure = nullptr);
 
   /// Evaluates the condition after each change of the cluster, and at least twice a second. Waits
   /// through restarts of the daemon. On a terminal, one line shows `goal` and the running actions.
   /// Errors: the condition's, Errc::timed_out, and std::errc::interrupted.
   Status until(const std::string& goal, const Condition& condition);
   Status until_idle();
+
+  /// Returns a description of what is wrong, or an empty string.
+  using Shortfall = std::function<std::string(const Observation&)>;
+  /// Waits until the cluster is idle without a shortfall. Agents need some monitors to report that
+  /// a replica is ready, so this waits for `grace` while the cluster is idle. A resource that has
+  /// newly failed to start ends the wait at once. Errors: Errc::conflict with the shortfall; those
+  /// of until().
+  Status until_complete(const Shortfall& shortfall, Duration grace);
+  /// The same until no service is degraded, other than the `accepted` ones.
+  Status until_redundant(const Strings& accepted);
 
   /// Whether a signal has arrived since the watch began.
   bool was_interrupted();
@@ -55,7 +69,9 @@ class ClusterWatch {
 
   const Invocation& invocation_;
   Duration timeout_;
+  WallTime began_;
   HeldSignals signals_;
+  std::optional<RunningProcedure> running_;
   bool was_interrupted_ = false;
 };
 

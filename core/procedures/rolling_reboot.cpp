@@ -219,7 +219,7 @@ class Rebooter {
 
   Status restore(const RebootRecord& record) {
     print_notice(record.node + ": restoring");
-    const Status restored =
+    Status restored =
         await(record, record.node + " to resume work", [&](const Observation& now) -> Result<bool> {
           const Strings failed = operations::failed_on(now.state, record.node);
           if (now.is_idle() && !failed.empty()) {
@@ -231,6 +231,9 @@ class Rebooter {
           return now.is_idle() && now.is_online(record.node) &&
                  operations::unexpectedly_down(now.state, record).empty();
         });
+    if (restored && record.accepted_degraded) {
+      restored = watch_.until_redundant(*record.accepted_degraded);
+    }
     const Status done = restored ? advance(record, in_stage(record, RebootStage::done)) : restored;
     if (done) {
       print_notice(record.node + (record.keeps_standby ? ": done; it stays in standby" : ": done"));

@@ -79,7 +79,9 @@ void RemoteRole::on_shutdown() {
 void RemoteRole::on_request(std::uint64_t id, ipc::Request&& request, const node::Peer& peer) {
   node::Clients& clients = node_.host().clients;
   const auto* set = std::get_if<ipc::ChangeAttribute>(&request);
-  if (controller_->name().empty()) {
+  if (const auto* hold = std::get_if<ipc::Hold>(&request)) {
+    node_.holds().add(id, *hold, peer);
+  } else if (controller_->name().empty()) {
     clients.answer(id, {.error = RequestRelay::not_connected()});
   } else if (std::holds_alternative<ipc::QueryTimes>(request)) {
     clients.answer(id, {.times = controller_->monitor_times()});

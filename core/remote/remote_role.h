@@ -20,7 +20,10 @@ class RemoteRole final : public node::Role {
   RemoteRole(node::Node& node, node::Links& links, std::string life);
 
   void on_request(std::uint64_t id, ipc::Request&& request, const node::Peer& peer) override;
-  void on_client_gone(std::uint64_t id) override { relay_.withdraw(id); }
+  void on_client_gone(std::uint64_t id) override {
+    node_.holds().remove(id);
+    relay_.withdraw(id);
+  }
 
  private:
   Status start() override;

@@ -11,24 +11,20 @@ resources:
     meta: {promotable: true, notify: true}
     clone:
       pgsql:
-        agent: ocf:heartbeat:pgsql
+        agent: ocf:heartbeat:pgsqlms
         parameters:
-          pgctl: /usr/lib/postgresql/15/bin/pg_ctl
-          psql: /usr/bin/psql
-          pgdata: /var/lib/postgresql/15/main
-          config: /etc/postgresql/15/main/postgresql.conf
-          socketdir: /run/postgresql
-          rep_mode: sync
-          node_list: node1 node2
-          master_ip: 172.16.0.10
-          repuser: replicator
-          restart_on_promote: true
-          primary_conninfo_opt: keepalives_idle=60 keepalives_interval=5 keepalives_count=5
-        meta: {migration-threshold: 1, resource-stickiness: INFINITY}
-        operations:
+          bindir: /usr/lib/postgresql/15/bin
+          pgdata: /etc/postgresql/15/main
+          datadir: /var/lib/postgresql/15/main
+        exact-operations:
           monitor:
-            - {interval: 4s, timeout: 60s}
-            - {interval: 3s, timeout: 60s, role: Promoted}
+            - {interval: 4s, timeout: 30s, role: Unpromoted}
+            - {interval: 3s, timeout: 30s, role: Promoted}
+          start: {timeout: 60s}
+          stop: {timeout: 60s}
+          promote: {timeout: 60s}
+          demote: {timeout: 120s}
+          notify: {timeout: 60s}
   pgsql-addresses:
     group:
       pgsql-vip:
@@ -41,6 +37,6 @@ constraints:
   - {location: ipmi-node1, node: node1, score: -INFINITY}
   - {location: ipmi-node2, node: node2, score: -INFINITY}
   - {colocation: pgsql-addresses, with: pgsql-clone, with-role: Promoted}
-  - {order: pgsql-clone, action: promote, then: pgsql-addresses, symmetrical: false, score: INFINITY}
-  - {order: pgsql-clone, action: demote, then: pgsql-addresses, then-action: stop, symmetrical: false, score: 0}
+  - {order: pgsql-clone, action: promote, then: pgsql-addresses, symmetrical: false}
+  - {order: pgsql-clone, action: demote, then: pgsql-addresses, then-action: stop, symmetrical: false}
 format: 1

@@ -66,6 +66,14 @@ groups:
           summary: "Node {{ $labels.node }} is offline"
           description: "Run 'mainstay events {{ $labels.node }}' for the cause."
 
+      - alert: MainstayResourceDegraded
+        expr: max by (job, resource) (mainstay_resource_degraded) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Resource {{ $labels.resource }} lacks an instance or cannot fail over"
+          description: "Run 'mainstay status' for the cause."
+
       - alert: MainstayNodeFenced
         expr: max by (job) (increase(mainstay_fencings_total{result="succeeded"}[15m])) > 0
         labels: {severity: warning}

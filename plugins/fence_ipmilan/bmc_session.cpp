@@ -87,11 +87,15 @@ class Session final : public power::PowerSwitch {
       return fail(Errc::unavailable, "OpenIPMI cannot set up the connection");
     }
     if (!library_.run_until([this] { return is_up_.has_value(); }, deadline)) {
-      return fail(Errc::timed_out, "the BMC did not respond before the timeout");
+      return fail(Errc::timed_out,
+                  "the BMC did not accept the login before the timeout. Check its address, the "
+                  "user name and the password");
     }
     const auto guard = library_.lock();
     return is_up_ == true ? Status(Done{})
-                          : fail(Errc::unavailable, "cannot open an IPMI session with the BMC");
+                          : fail(Errc::unavailable,
+                                 "cannot open an IPMI session with the BMC. Check its address, the "
+                                 "user name and the password");
   }
 
   Result<Power> read(Clock::time_point deadline) override {

@@ -80,7 +80,10 @@ Result<std::string> HttpsClient::request(const std::string& path, const std::str
   }
   if (response->status / 100 != 2) {
     return fail(Errc::unavailable,
-                formatted("the request for {} returned HTTP status {}", path, response->status));
+                formatted("the request for {} returned HTTP status {}{}", path, response->status,
+                          response->status == 401
+                              ? ": the login was refused. Check the user name and the password"
+                              : ""));
   }
   return std::move(response->body);
 }

@@ -10,9 +10,9 @@ set(night_apache_parameters 0 1 2 3 bookworm trixie sid)
 set(night_el_hosts_parameters el9 el10)
 set(night_el_network_parameters el9 el10)
 set(night_fault_injection_parameters 2 3 without_fencing)
+set(night_first_month_parameters getting_started haproxy pgsql mariadb redis)
 set(night_generated_parity_parameters 2 3 remote)
 set(night_partial_agents_parameters bookworm trixie sid)
-set(night_replication_parameters pgsql mariadb redis)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
 # Further arguments are passed to pytest. conftest.py makes it exit with 77 if all selected tests were skipped.
@@ -58,7 +58,7 @@ set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
   night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
-  night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
+  night_first_month_haproxy night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
 
 # These are long, and they need both processor cores or depend on timing.
 set_tests_properties(night_fast_failover night_nfs night_shell_agents night_script_events night_watchdog night_power_cuts

@@ -249,6 +249,9 @@ void Session::finish(const Waiting& request, const CommandResult& result, pid_t 
       }
     }
   }
+  if (response.status == 503 || response.status == 504) {  // A retry must be able to succeed.
+    std::erase_if(past_, [&](const Past& past) { return past.repetition == request.repetition; });
+  }
   answer(request.id, std::move(response));
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the plan of each change before "Apply". If the cluster changes first, it shows a new plan.
 
-import { apply, errorText, plan, Refusal } from './api.js';
+import { apply, errorText, get, plan, Refusal } from './api.js';
 import { h, show } from './dom.js';
 import { commandLine } from './format.js';
 import { live } from './live.js';
@@ -24,10 +24,16 @@ export function announce(text) {
 }
 
 /**
+ * The part of a view that the user saw in a form. The change is refused if that part is now different.
+ * @typedef {{path: string, pick: (view: any) => unknown, seen: unknown}} Basis
+ */
+
+/**
  * @typedef {object} Proposal
  * @property {string} title
  * @property {import('./api.js').Command} command
  * @property {() => void} done
+ * @property {Basis} [basis]
  * @property {string} key the idempotency key
  * @property {Plan | string | null} [result] as plan() returns it; undefined while there is none
  * @property {string} error
@@ -47,9 +53,9 @@ function close() {
 dialog.addEventListener('close', () => { current = dialog.open ? current : null; });
 addEventListener('logged-out', close);
 
-/** @param {string} title @param {import('./api.js').Command} command @param {() => void} [done] called after a success */
-export function propose(title, command, done = () => {}) {
-  current = { title, command, done, key: '', error: '', pending: '', unsure: false };
+/** @param {string} title @param {import('./api.js').Command} command @param {() => void} [done] called after a success @param {Basis} [basis] */
+export function propose(title, command, done = () => {}, basis = undefined) {
+  current = { title, command, done, basis, key: '', error: '', pending: '', unsure: false };
   toast.textContent = '';
   dialog.replaceChildren();
   requestPlan(current);
@@ -90,7 +96,13 @@ async function requestPlan(proposal) {
   Object.assign(proposal, { pending: 'plan', result: undefined, key: crypto.randomUUID() });
   render(proposal);
   try {
-    proposal.result = await plan(proposal.command);
+    const result = await plan(proposal.command);
+    // The plan applies only to its version of the configuration, so a view that is read after it is conclusive.
+    const { basis } = proposal;
+    if (basis && JSON.stringify(basis.pick(await get(basis.path))) !== JSON.stringify(basis.seen)) {
+      throw new Error('Another user has changed this since you began to edit it. Cancel or reset the form to see the current values.');
+    }
+    proposal.result = result;
   } catch (error) {
     proposal.error = errorText(error);
   }

@@ -116,7 +116,8 @@ export const addConstraintButton = (cluster, resource = '') => button('Add const
   (values) => ['constraint', ...definition(values.type, values)]), { class: 'primary' });
 
 /** A constraint with parts that the form lacks is edited as YAML, so that no part is lost. @param {Cluster} cluster @param {Constraint} constraint */
-export function editConstraintButton(cluster, { id, type: base, sets, complete, values: { 'rsc-pattern': pattern, ...values } }) {
+export function editConstraintButton(cluster, constraint) {
+  const { id, type: base, sets, complete, values: { 'rsc-pattern': pattern, ...values } } = constraint;
   const type = base + (sets.length > 0 ? ' set' : '') + (values.rule ? ' rule' : '');
   const covers = (/** @type {string[]} */ names, /** @type {Values} */ given) => Object.keys(given).every((name) => names.includes(name));
   if (!complete || !TYPES[type] || !covers(TYPES[type].fields, values) || !sets.every(({ options }) => covers(SET_OPTIONS, options))) {
@@ -127,5 +128,6 @@ export function editConstraintButton(cluster, { id, type: base, sets, complete, 
   // In the CIB, a missing score is 0. In the form, it is INFINITY.
   const initial = { ...(base === 'colocation' && { score: '0' }), ...values, ...(pattern && { rsc: `regexp%${pattern}` }), ...Object.fromEntries(ofSets) };
   return button('Edit', () => edit(`Edit the constraint ${id}`, initial, (typed) => definitionFields(cluster, type, typed),
-    (typed) => ['constraint', 'replace', id, ...definition(type, { ...typed, id })]));
+    (typed) => ['constraint', 'replace', id, ...definition(type, { ...typed, id })],
+    { path: '/views/policy', pick: (/** @type {Policy} */ policy) => policy.constraints.find((each) => each.id === id), seen: constraint }));
 }

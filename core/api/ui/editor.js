@@ -16,12 +16,13 @@ dialog.addEventListener('close', () => dialog.open || dialog.replaceChildren());
  * @param {string} title @param {Values} initial
  * @param {(values: Values) => Content} content renders the fields; it is called again after each input
  * @param {(values: Values) => string[]} toArguments
+ * @param {import('./change.js').Basis} [basis] the object that the form replaces
  */
-export function edit(title, initial, content, toArguments) {
+export function edit(title, initial, content, toArguments, basis) {
   /** @param {Values} values */
   const render = (values) => {
     const update = (/** @type {Event} */ event) => render({ ...values, ...valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget)) });
-    const onsubmit = (/** @type {Event} */ event) => propose(title, { args: toArguments(submitted(event)) }, close);
+    const onsubmit = (/** @type {Event} */ event) => propose(title, { args: toArguments(submitted(event)) }, close, basis);
     show(dialog, h('form', { class: 'sheet', oninput: update, onchange: update, onsubmit },
       h('h2', { id: 'editor-title' }, title),
       h('div', { class: 'sheet-body columns' }, content(values)),

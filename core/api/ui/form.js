@@ -60,22 +60,31 @@ export function submitted(event) {
   return valuesOf(/** @type {HTMLFormElement} */ (event.target));
 }
 
+/** The values that each form showed when the user began to edit it. @type {WeakMap<EventTarget, Values>} */
+const seenIn = new WeakMap();
+
 /**
  * Sends only the changed values, so masked secrets and other users' changes stay as they are.
  * @param {string} title @param {string[]} command is followed by NAME=VALUE @param {Parameter[]} known @param {Settings} settings
+ * @param {{path: string, pick: (view: any) => Settings}} source of the settings
  */
-export function settingsForm(title, command, known, { values, complete }) {
+export function settingsForm(title, command, known, { values, complete }, source) {
+  const formOf = (/** @type {Event} */ event) => /** @type {HTMLFormElement} */ (event.currentTarget);
+  const oninput = (/** @type {Event} */ event) => seenIn.has(formOf(event)) || seenIn.set(formOf(event), values);
+  const onreset = (/** @type {Event} */ event) => seenIn.delete(formOf(event));
   const onsubmit = (/** @type {Event} */ event) => {
-    const form = /** @type {HTMLFormElement} */ (event.target);
+    const form = formOf(event);
     // An input field drops line breaks, which is not a change by the user.
     const changes = Object.entries(submitted(event)).filter(([name, value]) => value !== (values[name] ?? '').replace(/[\r\n]/g, ''));
+    const changedIn = (/** @type {Values} */ all) => changes.map(([name]) => all[name]);
     if (changes.length > 0) {
-      propose(title, { args: [...command, ...changes.map((pair) => pair.join('='))] }, () => form.reset());
+      propose(title, { args: [...command, ...changes.map((pair) => pair.join('='))] }, () => form.reset(),
+        { path: source.path, pick: (view) => changedIn(source.pick(view).values), seen: changedIn(seenIn.get(form) ?? values) });
     } else {
       announce('No value has changed.');
     }
   };
-  return h('form', { class: 'settings', key: title, novalidate: true, onsubmit },
+  return h('form', { class: 'settings', key: title, novalidate: true, oninput, onreset, onsubmit },
     !complete && notice('Rules, a template or further sets also determine these values. The Configuration page shows all of them.'),
     fields(known, values),
     actions(h('button', { type: 'submit', class: 'primary' }, 'Preview'), h('button', { type: 'reset' }, 'Reset')));

@@ -8,6 +8,7 @@ import { badge, notice } from './widgets.js';
 const IMPACTS = [
   ['outage', { text: 'Outages', severity: 'critical' }],
   ['interruption', { text: 'Brief interruptions', severity: 'warning' }],
+  ['redundancy', { text: 'Reduced redundancy', severity: 'warning' }],
   ['none', { text: 'Without interruption', severity: 'ok' }],
 ];
 
@@ -30,7 +31,7 @@ export const planView = ({ summary, steps, warnings, differences }) => h('div', 
   h('p', { class: 'summary' }, steps.length > 0 ? summary : 'No resource would start, stop or move.'),
   warnings.map(notice),
   IMPACTS.map(([impact, title]) => {
-    const own = steps.filter((step) => step.impact === impact);
+    const own = steps.filter((step) => (step.reduces_redundancy ? 'redundancy' : step.impact) === impact);
     return own.length > 0 && [h('h3', {}, badge(title)), h('ul', {}, own.map((step) => h('li', {}, step.text)))];
   }),
   differences && [h('h3', {}, 'Configuration changes'),

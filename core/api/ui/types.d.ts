@@ -7,7 +7,7 @@ interface Badge { text: string; severity: Severity }
 
 interface Cluster {
   name: string; local_node: string; quorate: boolean; maintenance: boolean; health: Badge;
-  counts: { running: number; down: number; disabled: number };
+  counts: { running: number; degraded: number; down: number; disabled: number };
   problems: Problem[]; actions: string[]; fencing_history: string[]; nodes: NodeRow[];
   /** A group or clone precedes its members. */
   resources: ResourceRow[];
@@ -22,7 +22,7 @@ interface NodeRow {
 interface ResourceRow {
   id: string; kind: string; parent: string; agent: string; description: string; parameter: string; state: Badge;
   nodes: string[]; promoted: string[]; enabled: boolean; managed: boolean; device: boolean; has_failed: boolean;
-  /** 2: down; 1: has failed or is unmanaged; 0: neither. */
+  /** 2: down; 1: has failed, is degraded or is unmanaged; 0: neither. */
   urgency: number;
 }
 /** `complete` is false if the configuration has more than `values` can express. */
@@ -36,6 +36,8 @@ interface Level { id: string; index: string; target: string; devices: string[] }
 interface Policy { constraints: Constraint[]; levels: Level[]; settings: Record<string, Settings>; options: Record<string, Parameter[]> }
 interface ResourcePage {
   placement: { id: string; nodes: Record<string, Badge & { fail_count: string }> }[];
+  /** By node; null unless the resource is, or is in, a promotable clone. */
+  replication: Record<string, { score: string; attributes: Values }> | null;
   explanations: Explanation[]; graph: Graph; constraints: Constraint[];
   parameters: Settings; meta: Settings; meta_options: Parameter[]; operations: Operation[]; operation_options: Parameter[];
 }
@@ -58,7 +60,7 @@ interface Graph {
 }
 interface Difference { action: string; path: string[]; old: unknown; new: unknown }
 interface Plan {
-  version: string; plan: string; summary: string; warnings: string[]; steps: { impact: string; text: string }[];
+  version: string; plan: string; summary: string; warnings: string[]; steps: { impact: string; reduces_redundancy: boolean; text: string }[];
   differences?: Difference[];
 }
 interface Span { from: number; to: number }

@@ -44,14 +44,14 @@ function yamlEditor(current) {
     button('Preview', () => propose('Apply the configuration', { args: APPLY, input: text }, discard), { class: 'primary', disabled: !draft })));
 }
 
-/** @param {{number: number, at: number}[]} checkpoints @returns {Content} */
+/** @param {{number: number, at: number, user: string, change: string}[]} checkpoints @returns {Content} */
 function checkpointTable(checkpoints) {
   const compare = (/** @type {string} */ number) => get(viewPath('checkpoint', number))
     .then(({ yaml }) => propose(`Restore checkpoint ${number}`, { args: APPLY, input: yaml }), (error) => announce(errorText(error)));
   return checkpoints.length === 0 ? empty('This node has no checkpoints.') : [
     h('p', { class: 'intro' }, 'This node keeps its earlier configurations. Restoring one here keeps the current secrets and run-time state.'),
-    limited('checkpoints', checkpoints, 15, (shown) => table(['Checkpoint', 'Saved', ''], shown.map(({ number, at }) =>
-      ({ key: String(number), cells: [number, moment(at), actions(button('Compare', () => compare(String(number))))] })))),
+    limited('checkpoints', checkpoints, 15, (shown) => table(['Checkpoint', 'Saved', 'User', 'Change', ''], shown.map(({ number, at, user, change }) =>
+      ({ key: String(number), cells: [number, moment(at), user, change, actions(button('Compare', () => compare(String(number))))] })))),
   ];
 }
 

@@ -21,7 +21,8 @@ function editLevel(cluster, level) {
       help: 'Separated by blanks. All of them must succeed.' }, level?.devices.join(' ')),
   ];
   edit(level ? 'Edit the fencing level' : 'Add a fencing level', {}, content, ({ index, target, devices }) =>
-    ['stonith', 'level', ...(level ? ['replace', level.id] : ['add']), index, target, ...namesIn(devices)]);
+    ['stonith', 'level', ...(level ? ['replace', level.id] : ['add']), index, target, ...namesIn(devices)],
+  level && { path: '/views/policy', pick: (/** @type {Policy} */ policy) => policy.levels.find(({ id }) => id === level.id), seen: level });
 }
 
 /** @param {Cluster} cluster @param {Level[]} levels */

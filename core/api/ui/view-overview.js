@@ -9,8 +9,8 @@ import { problemsCard } from './problems.js';
 import { address } from './route.js';
 import { badge, card, heading, limited, link, table, tag } from './widgets.js';
 
-/** @param {string} label @param {string | number} value @param {string} href @param {boolean} [isBad] */
-const figure = (label, value, href, isBad) => h('a', { class: isBad ? 'figure bad' : 'figure', href }, h('strong', {}, value), label);
+/** @param {string} label @param {string | number} value @param {string} href @param {string} [tone] if it is not 0 */
+const figure = (label, value, href, tone) => h('a', { class: tone && value ? `figure ${tone}` : 'figure', href }, h('strong', {}, value), label);
 
 /** @param {NodeRow[]} nodes */
 function nodeTable(nodes) {
@@ -21,7 +21,7 @@ function nodeTable(nodes) {
     key: node.name,
     cells: [[link('node', node.name), node.dc && tag('DC'), node.kind !== 'cluster' && tag(node.kind)],
       badge(node.state), loadBar(node.load), badge(node.fencing)],
-  }))));
+  })), 'node-list'));
 }
 
 /** @param {Cluster} cluster @returns {Content} */
@@ -34,7 +34,8 @@ export function overview(cluster) {
       h('a', { class: 'button primary', href: '#new' }, 'Create resource')),
     h('div', { class: 'figures', key: 'figures' },
       figure('Resources running', counts.running, address('resources', '', { state: 'started' })),
-      figure('Resources down', counts.down, address('resources', '', { state: 'down' }), counts.down > 0),
+      figure('Resources degraded', counts.degraded, address('resources', '', { state: 'degraded' }), 'weak'),
+      figure('Resources down', counts.down, address('resources', '', { state: 'down' }), 'bad'),
       figure('Resources disabled', counts.disabled, address('resources', '', { state: 'disabled' })),
       figure('Fence devices', cluster.resources.filter((row) => row.device && row.agent).length, '#fencing')),
     problemsCard(cluster.problems),

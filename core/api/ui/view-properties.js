@@ -15,5 +15,6 @@ const SECTIONS = [
 export const properties = () => [
   heading('Properties', 'Empty a field to restore its default.'),
   loaded('/views/policy', (/** @type {Policy} */ { options, settings }) => tabs(Object.fromEntries(SECTIONS.map(({ title, owner, command }) =>
-    [title, () => card(title, settingsForm(`Change the ${title.toLowerCase()}`, command, options[owner], settings[owner]))])))),
+    [title, () => card(title, settingsForm(`Change the ${title.toLowerCase()}`, command, options[owner], settings[owner],
+      { path: '/views/policy', pick: (policy) => policy.settings[owner] }))])))),
 ];

@@ -28,6 +28,24 @@ function placementTable(cluster, placement) {
     ({ key: name, cells: [[link('node', name), state.severity !== 'ok' && tag(state.text)], statesOn(name)] }))));
 }
 
+/** @param {Cluster} cluster @param {ResourceRow} row @param {NonNullable<ResourcePage['replication']>} replication */
+function replicationTable(cluster, row, replication) {
+  const roleOn = (/** @type {string} */ node, /** @type {string} */ score) => {
+    if (row.promoted.includes(node)) {
+      return badge({ text: 'promoted', severity: 'ok' });
+    }
+    if (!row.nodes.includes(node)) {
+      return badge({ text: 'stopped', severity: 'off' });
+    }
+    return badge({ text: 'unpromoted', severity: score.startsWith('-') ? 'warning' : 'info' });
+  };
+  return limited('replication', cluster.nodes, 32, (shown) => table(['Node', 'Role', 'Promotion score', 'Node attributes'], shown.map(({ name }) => {
+    const { score = '', attributes = {} } = replication[name] || {};
+    return { key: name, cells: [link('node', name), roleOn(name, score), score || 'none',
+      Object.entries(attributes).map((pair) => h('div', {}, h('code', {}, pair.join(' = '))))] };
+  })));
+}
+
 /** @param {Explanation} explanation */
 function explanationItem({ resource: id, decision, promotion_score: promotion, causes, nodes }) {
   const scores = nodes.map(({ node, allowed, score, condition, reasons }) =>
@@ -43,6 +61,7 @@ function statusPanel(cluster, row, page) {
   const ids = [row.id, ...page.placement.map(({ id }) => id)];
   return [
     problemsCard(cluster.problems.filter((problem) => ids.includes(problem.resource))),
+    page.replication && card('Replication', replicationTable(cluster, row, page.replication)),
     h('div', { class: 'pair', key: 'pair' },
       card('State on each node', placementTable(cluster, page.placement)), card('Monitor latency', latencyPlots(row.id))),
     card('Dependencies', dependencyGraph(cluster, row, page.graph)),
@@ -58,7 +77,8 @@ function parametersCard(row, page) {
   const known = value?.parameters || [];
   const hasNone = value && known.length + Object.keys(page.parameters.values).length === 0;
   return card('Parameters', hasNone ? empty('This agent has no parameters.') : [error && notice(error),
-    settingsForm(`Change the parameters of ${row.id}`, [groupOf(row), 'update', row.id], known, page.parameters)]);
+    settingsForm(`Change the parameters of ${row.id}`, [groupOf(row), 'update', row.id], known, page.parameters,
+      { path: viewPath('resource', row.id), pick: (view) => view.parameters })]);
 }
 
 /** @param {Cluster} cluster @param {Place} place @returns {Content} */
@@ -79,7 +99,8 @@ export function resource(cluster, { name }) {
         h('p', { class: 'intro' }, 'An empty field inherits its value from the enclosing group or clone, then from the ',
           h('a', { href: address('properties', '', { tab: 'Resource defaults' }) }, 'resource defaults'), '.'),
         settingsForm(`Change the meta attributes of ${name}`, ['resource', 'meta', name],
-          page.meta_options.map((option) => ({ ...option, default: '' })), page.meta)]),
+          page.meta_options.map((option) => ({ ...option, default: '' })), page.meta,
+          { path: viewPath('resource', name), pick: (view) => view.meta })]),
       Constraints: () => card('Constraints', constraintTable(cluster, page.constraints),
         addConstraintButton(cluster, outermost(cluster, row).id)),
     })),

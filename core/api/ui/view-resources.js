@@ -10,7 +10,8 @@ const STATES = [
   ['', 'All states', () => true],
   ['attention', 'Needs attention', (row) => row.urgency > 0],
   ['down', 'Down', (row) => row.urgency === 2],
-  ['started', 'Started', (row) => row.state.text === 'started'],
+  ['degraded', 'Degraded', (row) => row.state.text === 'degraded'],
+  ['started', 'Started', (row) => ['started', 'degraded'].includes(row.state.text)],
   ['disabled', 'Disabled', (row) => !row.enabled],
   ['unmanaged', 'Unmanaged', (row) => !row.managed],
 ];

@@ -653,7 +653,8 @@ void DesignatedController::dispatch(Transition& transition, std::uint64_t number
   }
   const ActionBudget budget(limit_of(node_.cib(), "batch-limit", kBatchLimit),
                             limit_of(node_.cib(), "node-action-limit", kNodeLimit),
-                            node_.in_flight());
+                            node_.in_flight(),
+                            limit_of(node_.cib(), "migration-limit", ActionBudget::kNoLimit));
   const auto name = [&](const model::GraphAction& action) {
     return std::to_string(action.id) + ":" + std::to_string(number) + ":" +
            std::to_string(action.expected_rc) + ":" + uuid_;

@@ -101,17 +101,43 @@ bool opens_connection(const model::GraphAction& action) {
          (is_probe(action) || action.task == "start");
 }
 
+/// The source and the target if the action is a step of a live migration. A connection has no data
+/// to transfer.
+template <class Action>
+std::vector<std::string> nodes_of_migration(const Action& action) {
+  std::vector<std::string> nodes;
+  if ((action.task == "migrate_to" || action.task == "migrate_from") && !is_of_connection(action)) {
+    for (const char* name : {"migrate_source", "migrate_target"}) {
+      if (const auto found = action.meta.find(name); found != action.meta.end()) {
+        nodes.push_back(found->second);
+      }
+    }
+  }
+  return nodes;
+}
+
 }  // namespace
 
 ActionBudget::ActionBudget(std::size_t batch_limit, std::size_t node_limit,
-                           const InFlight& in_flight)
-    : all_(batch_limit), node_limit_(node_limit) {
+                           const InFlight& in_flight, std::size_t migration_limit)
+    : all_(batch_limit), node_limit_(node_limit), migration_limit_(migration_limit) {
   for (const auto& [key, action] : in_flight) {
     if (!is_of_connection(action)) {  // Unreachable remote nodes must not delay other recovery.
       all_ -= std::min<std::size_t>(all_, 1);
       ++used_[action.node];
     }
+    for (const std::string& node : nodes_of_migration(action)) {
+      ++migrations_[node];
+    }
   }
+}
+
+bool ActionBudget::has_room_to_migrate(const model::GraphAction& action) const {
+  return migration_limit_ == kNoLimit ||
+         std::ranges::all_of(nodes_of_migration(action), [&](const std::string& node) {
+           const auto used = migrations_.find(node);
+           return used == migrations_.end() || used->second < migration_limit_;
+         });
 }
 
 bool ActionBudget::on(const std::string& node) const {
@@ -119,9 +145,12 @@ bool ActionBudget::on(const std::string& node) const {
   return any() && (used == used_.end() || used->second < node_limit_);
 }
 
-void ActionBudget::take(const std::string& node) {
+void ActionBudget::take(const model::GraphAction& action) {
   --all_;
-  ++used_[node];
+  ++used_[action.node];
+  for (const std::string& node : nodes_of_migration(action)) {
+    ++migrations_[node];
+  }
 }
 
 Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
@@ -534,8 +563,14 @@ void Transition::release(std::vector<std::size_t> free) {
 std::optional<std::size_t> Transition::next_ready(const ActionBudget& budget) const {
   std::optional<std::pair<int, std::size_t>> best;
   for (const auto& [node, waiting] : ready_) {
-    if ((!best || *waiting.begin() < *best) && budget.on(node)) {
-      best = *waiting.begin();
+    if ((best && *best < *waiting.begin()) || !budget.on(node)) {
+      continue;
+    }
+    const auto first = std::ranges::find_if(waiting, [&](const auto& entry) {
+      return budget.has_room_to_migrate(graph_.actions[entry.second]);
+    });
+    if (first != waiting.end() && (!best || *first < *best)) {
+      best = *first;
     }
   }
   return best ? std::optional(best->second) : std::nullopt;
@@ -548,7 +583,8 @@ std::optional<std::size_t> Transition::next_of(Only only, const ActionBudget& bu
       return is_probe(action);
     }
     if (only == Only::no_starts) {
-      return is_of_connection(action) || (action.task != "start" && action.task != "promote");
+      return is_of_connection(action) || (action.task != "start" && action.task != "promote" &&
+                                          budget.has_room_to_migrate(action));
     }
     return only == Only::late_news
                ? is_notification(action, "post")

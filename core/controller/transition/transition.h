@@ -6,6 +6,7 @@
 #pragma once
 
 #include <functional>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -22,15 +23,22 @@ namespace mainstay::controller {
 /// How many more actions may be in flight: in all, and per node.
 class ActionBudget {
  public:
-  ActionBudget(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight);
+  static constexpr std::size_t kNoLimit = std::numeric_limits<std::size_t>::max();
+
+  /// `migration_limit` is for each node. A live migration counts on its source and its target.
+  ActionBudget(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight,
+               std::size_t migration_limit = kNoLimit);
   bool any() const { return all_ > 0; }
   bool on(const std::string& node) const;
-  void take(const std::string& node);
+  bool has_room_to_migrate(const model::GraphAction& action) const;
+  void take(const model::GraphAction& action);
 
  private:
   std::size_t all_;
   std::size_t node_limit_;
+  std::size_t migration_limit_;
   std::map<std::string, std::size_t> used_;
+  std::map<std::string, std::size_t> migrations_;
 };
 
 /// Whether nodes that must be fenced can be.
@@ -73,7 +81,7 @@ class Transition {
     while (const auto index =
                only == Only::everything ? next_ready(budget) : next_of(only, budget)) {
       const model::GraphAction& action = graph_.actions[*index];
-      budget.take(action.node);
+      budget.take(action);
       taken.push_back({&action, name(action)});
       begin(*index, taken.back().key);
     }

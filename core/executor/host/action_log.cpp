@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/harmless_values.h"
 #include "core/base/log.h"
 #include "core/base/secrets.h"
 
@@ -13,6 +14,9 @@ namespace {
 constexpr std::size_t kMaxLine = 4096;
 /// Replacing a value such as the "5" of token_timeout would only garble the output.
 constexpr std::size_t kShortestSecret = 4;
+/// For a parameter that is only not known to be harmless. A shorter value is often an ordinary
+/// word.
+constexpr std::size_t kShortestUnknown = 8;
 
 }  // namespace
 
@@ -23,7 +27,9 @@ ActionLog::ActionLog(const agent::AgentCall& call, std::vector<std::string> secr
 std::vector<std::string_view> ActionLog::longest_secrets_first() const {
   std::vector<std::string_view> secrets(secrets_.begin(), secrets_.end());
   for (const auto& [name, value] : call_.parameters) {
-    if (value.size() >= kShortestSecret && holds_secret(name, value)) {
+    if (value.size() >= kShortestUnknown
+            ? !is_harmless(name, value)
+            : value.size() >= kShortestSecret && holds_secret(name, value)) {
       secrets.emplace_back(value);
     }
   }

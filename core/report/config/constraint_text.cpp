@@ -109,11 +109,13 @@ std::string sets_line(const pugi::xml_node& constraint, bool full) {
 }
 
 std::string order_line(const pugi::xml_node& order, bool full) {
+  const bool has_score = !order.attribute("kind") && order.attribute("score");
   std::string line = formatted(
-      "  {} {} then {} {} (kind:{})", order.attribute("first-action").as_string("start"),
+      "  {} {} then {} {} ({}:{})", order.attribute("first-action").as_string("start"),
       order.attribute("first").value(),
       order.attribute("then-action").as_string(order.attribute("first-action").as_string("start")),
-      order.attribute("then").value(), order.attribute("kind").as_string("Mandatory"));
+      order.attribute("then").value(), has_score ? "score" : "kind",
+      order.attribute(has_score ? "score" : "kind").as_string("Mandatory"));
   const std::string symmetrical = order.attribute("symmetrical").value();
   if (!symmetrical.empty() && !cib::parse_boolean(symmetrical).value_or(false)) {
     line += " (non-symmetrical)";

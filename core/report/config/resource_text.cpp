@@ -13,6 +13,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/status.h"
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/report/config/constraint_text.h"
 #include "core/report/config/rule_state.h"
@@ -77,6 +78,7 @@ std::string monitoring_text(const pugi::xml_node& primitive, const WatchingNodes
   for (const pugi::xml_node op : primitive.child("operations").children("op")) {
     const std::string_view interval = op.attribute("interval").value();
     if (std::string_view(op.attribute("name").value()) == "monitor" && !interval.empty() &&
+        cib::parse_boolean(op.attribute("enabled").value()).value_or(true) &&
         interval.find_first_not_of("0s") != std::string_view::npos) {
       intervals += formatted("{}{}", intervals.empty() ? "" : ", ", interval);
     }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <set>
 #include <string_view>
 
@@ -10,8 +11,10 @@
 
 #include "core/base/json.h"
 #include "core/cib/digest.h"
+#include "core/forecast/health.h"
 #include "core/forecast/prediction.h"
 #include "core/report/config/verify.h"
+#include "core/report/name_list.h"
 #include "core/report/plan/decision_text.h"
 #include "core/report/plan/outline.h"
 #include "core/report/plan/what_if.h"
@@ -64,10 +67,32 @@ void add_new_findings(Strings& warnings, const Strings& changed, const Strings& 
   }
 }
 
+/// The services that only the change degrades. Large clusters are not simulated for this.
+Strings new_degradations(const cib::Document& cib, const cib::Document& changed,
+                         const model::ClusterState& before, LocalTime now) {
+  const forecast::Health after = forecast::health_when_settled({changed, before, now});
+  const Strings degraded = forecast::services_in(after, forecast::Condition::degraded);
+  forecast::Health current =
+      degraded.empty() ? forecast::Health() : forecast::health_when_settled({cib, before, now});
+  std::map<std::string, Strings> by_reason;
+  for (const std::string& id : degraded) {
+    // The agent of a new resource has not set its promotion scores yet.
+    if (current.contains(id) && current[id].condition() == forecast::Condition::up) {
+      by_reason[forecast::degradation_text(after.at(id))].push_back(id);
+    }
+  }
+  Strings warnings;
+  for (const auto& [reason, ids] : by_reason) {
+    warnings.push_back(formatted("afterwards, {}{} {}", ids.size() > 1 ? "each of " : "",
+                                 listed_names(ids), reason));
+  }
+  return warnings;
+}
+
 void list_subjects(ChangePlan& plan, const PlanOutline& outline) {
   for (const PlanStep& step : outline.steps) {
     const bool stops = step.decision.verb == model::Decision::Verb::stop;
-    if (stops || step.impact != Impact::none) {
+    if (stops || step.impact < Impact::redundancy) {
       std::ranges::copy(step.subjects, std::back_inserter(plan.interrupted));
     }
     if (!stops && !step.decision.blocked && !step.decision.is_about_node()) {
@@ -110,6 +135,9 @@ Result<ChangePlan> plan_applied_change(const cib::Document& cib, const cib::Docu
   if (const Strings findings = change.edits.empty() ? Strings() : findings_of(changed, after);
       !findings.empty()) {
     add_new_findings(warnings, findings, findings_of(cib, before));
+  }
+  if (!change.edits.empty()) {
+    std::ranges::copy(new_degradations(cib, changed, *before, now), std::back_inserter(warnings));
   }
   const DecisionText words(*before, *after, trace);
   Strings sentences;

@@ -23,8 +23,11 @@ struct ImpactNames {
   const char* key;
   const char* heading;
 };
-constexpr auto kImpactNames = std::to_array<ImpactNames>(
-    {{"outage", "Outages"}, {"interruption", "Interruptions"}, {"none", "Other actions"}});
+constexpr auto kImpactNames =
+    std::to_array<ImpactNames>({{"outage", "Outages"},
+                                {"interruption", "Interruptions"},
+                                {"none", "Reduced redundancy"},  // Scripts know three keys.
+                                {"none", "Other actions"}});
 
 const ImpactNames& names_of(Impact impact) {
   return kImpactNames.at(static_cast<std::size_t>(impact));
@@ -32,7 +35,7 @@ const ImpactNames& names_of(Impact impact) {
 
 /// The primitives, by configured ID, that still serve after the transition.
 struct Survivors {
-  std::set<std::string> active;
+  std::multiset<std::string> active;
   std::set<std::string> promoted;
 };
 
@@ -69,13 +72,16 @@ Impact impact_of(const Decision& decision, const model::Resource& resource, bool
                  const Survivors& survivors) {
   const bool survives = survivors.active.contains(resource.base);
   if (resource.agent.standard == "stonith") {
-    return decision.verb == Verb::stop && !survives ? Impact::outage : Impact::none;
+    return decision.verb == Verb::stop && !survives ? Impact::redundancy : Impact::none;
   }
   if (decision.role == model::Role::promoted && decision.verb != Verb::reload) {
     return survivors.promoted.contains(resource.base) ? Impact::interruption : Impact::outage;
   }
   if (decision.blocked || decision.verb == Verb::stop) {
-    return was_active && !survives ? Impact::outage : Impact::none;
+    if (!was_active || survivors.active.count(resource.base) > 1) {
+      return Impact::none;
+    }
+    return survives ? Impact::redundancy : Impact::outage;
   }
   switch (decision.verb) {
     case Verb::start:
@@ -251,6 +257,7 @@ void add_outline(OrderedJson& json, const PlanOutline& outline) {
                      {"subjects", step.subjects},
                      {"group", step.group},
                      {"blocked", step.decision.blocked},
+                     {"reduces_redundancy", step.impact == Impact::redundancy},
                      {"text", step.text}});
   }
   json["summary"] = outline.summary;

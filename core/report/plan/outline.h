@@ -16,7 +16,8 @@ namespace mainstay::report {
 enum class Impact : std::uint8_t {
   outage,        ///< a node goes down, or a resource stops and does not start again
   interruption,  ///< a resource stops and starts again, on the same or another node
-  none,          ///< such as a start, a live migration, or the stop of one of several instances
+  redundancy,    ///< the last spare instance of a clone stops, or a fence device
+  none,          ///< such as a start, a live migration, or the stop of one of many instances
 };
 
 struct PlanStep {

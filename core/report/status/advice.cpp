@@ -2,13 +2,16 @@
 #include "core/report/status/advice.h"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <set>
 #include <string_view>
 #include <unordered_map>
 
 #include "core/base/format.h"
 #include "core/model/operation_codes.h"
-#include "core/report/status/promotion_reserve.h"
+#include "core/report/name_list.h"
+#include "core/report/status/procedure_advice.h"
 
 namespace mainstay::report {
 namespace {
@@ -233,6 +236,57 @@ void add_unguarded_tickets(const model::ClusterState& state, std::vector<Advice>
   }
 }
 
+/// The resource with a ban by `resource ban` that applies to one of the services; empty if none.
+std::string banned_among(const model::ClusterState& state, const Strings& services) {
+  for (const model::LocationConstraint& location : state.locations) {
+    if (location.resource < 0 || !location.id.starts_with("cli-ban-")) {
+      continue;
+    }
+    const model::Resource& top = state.resource(state.top_of(location.resource));
+    const auto is_listed = [&](const model::Resource& each) {
+      return std::ranges::binary_search(services, each.base);
+    };
+    if (is_listed(top) || std::ranges::any_of(top.children, [&](int each) {
+          return is_listed(state.resource(each));
+        })) {
+      return state.resource(location.resource).base;
+    }
+  }
+  return "";
+}
+
+Advice degradation_advice(const StatusView& view, const Strings& ids, const std::string& reason) {
+  const forecast::ServiceHealth& first = view.health.at(ids.front());
+  const std::string text =
+      formatted("{}{} {}. ", ids.size() > 1 ? "Each of " : "", listed_names(ids), reason);
+  if (first.obstacle == forecast::Obstacle::no_fencing) {
+    return {text + "To test the fence devices, run", {"check"}};
+  }
+  if (first.obstacle == forecast::Obstacle::no_quorum) {
+    return {text + "To start the nodes that are offline, run", {"cluster", "start", "--all"}};
+  }
+  if (const std::string banned = banned_among(view.state, ids); !banned.empty()) {
+    return {text + "To remove the ban, run", {"resource", "clear", banned}};
+  }
+  return {text + (first.obstacle == forecast::Obstacle::no_replica && !first.lacks_instance()
+                      ? "Check the replication. To see the promotion scores, run"
+                      : "For the cause, run"),
+          {"explain", ids.front()}};
+}
+
+/// One entry for each reason.
+void add_degradations(const StatusView& view, std::vector<Advice>& all) {
+  std::map<std::string, Strings> by_reason;
+  for (const std::string& id : forecast::services_in(view.health, forecast::Condition::degraded)) {
+    by_reason[forecast::degradation_text(view.health.at(id))].push_back(id);
+  }
+  // In this order, a clone precedes the resources that depend on it.
+  for (auto each = by_reason.rbegin(); each != by_reason.rend(); ++each) {
+    all.push_back(degradation_advice(view, each->second, each->first));
+    all.back().resource = each->second.front();
+  }
+}
+
 }  // namespace
 
 std::string Advice::sentence() const {
@@ -278,14 +332,8 @@ std::vector<Advice> advice(const StatusView& view) {
   add_unguarded_tickets(view.state, all);
   add_switched_off(view.state, all);
   add_failures(view.state, all);
-  for (const std::string& clone : clones_without_successor(view.state)) {
-    all.push_back(
-        {formatted("{} cannot fail over: no other running instance may be promoted. Check the "
-                   "replication. To see the promotion scores, run",
-                   clone),
-         {"explain", clone},
-         false});
-  }
+  add_degradations(view, all);
+  std::ranges::move(procedure_advice(view), std::back_inserter(all));
   return all;
 }
 

@@ -10,8 +10,9 @@ namespace mainstay::report {
 
 struct Advice {
   std::string text;
-  Strings command;           ///< the remedy, without "mainstay"; empty if no command suffices
-  bool raises_level = true;  ///< false: the exit code of `status --check` stays OK
+  Strings command;            ///< the remedy, without "mainstay"; empty if no command suffices
+  bool raises_level = true;   ///< false: the exit code of `status --check` stays OK
+  std::string resource = {};  ///< the first one that is degraded for this reason
 
   /// "… After fixing the cause, run: mainstay resource cleanup VIP"
   std::string sentence() const;

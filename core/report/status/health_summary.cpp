@@ -9,7 +9,6 @@
 #include "core/model/node_kind.h"
 #include "core/report/name_list.h"
 #include "core/report/status/advice.h"
-#include "core/report/status/promotion_reserve.h"
 #include "core/report/status/resource_tree.h"
 
 namespace mainstay::report {
@@ -153,6 +152,21 @@ std::string weaknesses(const StatusView& view, const Services& services) {
   return text + (view.cluster.blocked.empty() ? "" : " Some actions are blocked.");
 }
 
+std::string degradations_text(const forecast::Health& health) {
+  Strings incomplete;
+  Strings exposed;
+  for (const std::string& id : forecast::services_in(health, forecast::Condition::degraded)) {
+    if (health.at(id).lacks_instance()) {
+      incomplete.push_back(id);
+    }
+    if (health.at(id).obstacle != forecast::Obstacle::none) {
+      exposed.push_back(id);
+    }
+  }
+  return statement(incomplete, "missing an instance") +
+         (exposed.empty() ? "" : formatted(" {} cannot fail over.", listed(exposed)));
+}
+
 /// An action on an absent node, or of its connection, waits without a time limit.
 bool is_making_progress(const StatusView& view) {
   const auto can_end = [&](const std::string& action) {
@@ -252,10 +266,7 @@ HealthSummary health_summary(const StatusView& view) {
     verdict.state = State::noted;
     verdict.level = Level::warning;
   }
-  if (const Strings clones = clones_without_successor(view.state); !down && !clones.empty()) {
-    verdict.state = State::noted;
-    verdict.text += formatted(" {} cannot fail over.", listed(clones));
-  }
+  verdict.text += degradations_text(view.health);
   if (is_making_progress(view)) {
     verdict.state = State::busy;
     verdict.text += down ? " Recovery in progress." : " Actions in progress.";
@@ -270,10 +281,13 @@ std::string health_line(const HealthSummary& health) {
 
 std::string performance_data(const StatusView& view) {
   const Services services = services_of(resource_tree(view.state));
-  return formatted("nodes_online={};;;0;{} resources_down={};;;0;{} failed_actions={};;;0",
-                   std::ranges::count_if(view.state.nodes, is_reachable), view.state.nodes.size(),
-                   services.down.size() + services.not_promoted.size(), services.wanted,
-                   view.state.failed_operations.size());
+  return formatted(
+      "nodes_online={};;;0;{} resources_down={};;;0;{} failed_actions={};;;0 "
+      "resources_degraded={};;;0;{}",
+      std::ranges::count_if(view.state.nodes, is_reachable), view.state.nodes.size(),
+      services.down.size() + services.not_promoted.size(), services.wanted,
+      view.state.failed_operations.size(),
+      forecast::services_in(view.health, forecast::Condition::degraded).size(), services.wanted);
 }
 
 }  // namespace mainstay::report

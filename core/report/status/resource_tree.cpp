@@ -5,6 +5,8 @@
 #include <string_view>
 #include <unordered_map>
 
+#include "core/forecast/services.h"
+
 namespace mainstay::report {
 namespace {
 
@@ -69,7 +71,7 @@ void assess_primitive(const ClusterState& state, ResourceEntry& entry) {
     for (const int node : instance.running_on) {
       const std::string& name = state.nodes[static_cast<std::size_t>(node)].name;
       add_once(entry.nodes, name);
-      if (instance.role == Role::promoted && states.back() == RunState::started) {
+      if (forecast::works_promoted(state, instance)) {
         add_once(entry.promoted, name);
       }
     }
@@ -103,8 +105,7 @@ void assess_collective(const ClusterState& state, const ResourceTree& tree, Reso
                         ? tree.at(tree.entry_of[static_cast<std::size_t>(resource.bundled)]).is_down
                         : entry.is_down && entry.state != RunState::started;
   }
-  const bool lacks_promotion = resource.promotable && resource.promoted_max > 0 &&
-                               entry.promoted.empty() && resource.target_role != Role::unpromoted &&
+  const bool lacks_promotion = forecast::requires_promotion(resource) && entry.promoted.empty() &&
                                entry.is_enabled && !entry.nodes.empty();
   if (entry.state == RunState::started && (entry.is_down || lacks_promotion)) {
     entry.state = entry.is_down ? RunState::partial : RunState::not_promoted;
@@ -115,21 +116,21 @@ void assess_collective(const ClusterState& state, const ResourceTree& tree, Reso
 }  // namespace
 
 RunState state_of_instance(const ClusterState& state, const Resource& instance) {
-  if (instance.running_on.empty()) {
-    return RunState::stopped;
+  switch (forecast::state_of(state, instance)) {
+    case forecast::InstanceState::stopped:
+      return RunState::stopped;
+    case forecast::InstanceState::lost:
+      return RunState::unknown;
+    case forecast::InstanceState::failed:
+      return instance.blocked ? RunState::blocked : RunState::failed;
+    case forecast::InstanceState::starting:
+      return RunState::starting;
+    case forecast::InstanceState::stopping:
+      return RunState::stopping;
+    case forecast::InstanceState::working:
+      break;
   }
-  if (std::ranges::none_of(instance.running_on, [&](int node) {
-        return state.nodes[static_cast<std::size_t>(node)].online;
-      })) {
-    return RunState::unknown;
-  }
-  if (instance.failed && !instance.failure_ignored) {
-    return instance.blocked ? RunState::blocked : RunState::failed;
-  }
-  if (instance.start_pending) {
-    return RunState::starting;
-  }
-  return instance.pending_task == "stop" ? RunState::stopping : RunState::started;
+  return RunState::started;
 }
 
 const char* run_state_text(RunState state) {

@@ -125,7 +125,8 @@ OrderedJson verdict_json(const StatusView& view) {
   return {{"state", state_text(summary.state)},
           {"text", summary.text},
           {"last_failure", summary.last_failure},
-          {"level", level_text(summary.level)}};
+          {"level", level_text(summary.level)},
+          {"degraded", forecast::services_in(view.health, forecast::Condition::degraded)}};
 }
 
 OrderedJson warnings_json(const StatusView& view) {

@@ -217,6 +217,29 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
   return view;
 }
 
+void assess_health(StatusView& view, const cib_edit::Snapshot& at) {
+  if (!view.cluster.connected || !view.cluster.synced) {
+    return;
+  }
+  // The scheduler plans as if a remote node were online as soon as its connection is starting.
+  for (model::NodeState& node : view.state.nodes) {
+    if (node.remote_resource >= 0 && view.state.resource(node.remote_resource).start_pending &&
+        node.running.empty()) {
+      node.online = false;
+    }
+  }
+  if (at.is_partial) {
+    return;
+  }
+  // The status lacks two_node and the tie breaker. They matter little once a node is missing.
+  const model::View& members = view.cluster.view;
+  const bool checks_quorum = members.hosts.size() < members.configured.size() &&
+                             members.hosts.size() > 1 && !members.quorum.shrinks;
+  view.health = forecast::health_of(
+      {at.cib, view.state, at.now, view.cluster.self.name,
+       checks_quorum ? forecast::needed_for_quorum(members, 0) : std::set<std::string>()});
+}
+
 std::string StatusView::dc_version() const {
   const auto reported = cluster.private_attributes.find(cluster.dc);
   return reported != cluster.private_attributes.end() &&

@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "core/cib/document.h"
+#include "core/cib_edit/snapshot.h"
 #include "core/cib_edit/words.h"
+#include "core/forecast/health.h"
 #include "core/ipc/protocol.h"
 #include "core/model/cluster_state.h"
 #include "core/report/status/status_text.h"
@@ -47,6 +49,7 @@ struct StatusView {
   std::string version;           ///< of the CIB
   std::vector<GateState> gates;  ///< none: no hosts are known
   std::vector<DaemonState> daemons;
+  forecast::Health health;  ///< empty without assess_health()
   /// How nodes and resources are is not known here yet.
   bool is_joining() const { return cluster.connected && !cluster.synced; }
   /// The version that the DC reports, or else that of the local daemon.
@@ -56,6 +59,10 @@ struct StatusView {
 /// `now` is shown as "Last updated".
 Result<StatusView> make_status_view(const cib::Document& cib, const ipc::ClusterStatus& cluster,
                                     LocalTime now);
+
+/// Adds the health of the services, which takes simulations. `view` was made from `at`. It adds
+/// none if the node has no current state, or if ACLs hide a part of the CIB.
+void assess_health(StatusView& view, const cib_edit::Snapshot& at);
 
 /// `inactive`: with resources that run nowhere. `health`: with the health line, which pcs lacks.
 std::string status_text(const StatusView& view, bool full, bool color, bool inactive = true,

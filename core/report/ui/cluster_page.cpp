@@ -122,6 +122,21 @@ std::set<int> entries_with_failures(const model::ClusterState& state, const Reso
   return entries;
 }
 
+bool is_degraded(const StatusView& view, const std::string& id) {
+  const auto service = view.health.find(id);
+  return service != view.health.end() &&
+         service->second.condition() == forecast::Condition::degraded;
+}
+
+/// Also true for a group with a degraded member, and for the members of a degraded clone.
+bool is_in_degraded_service(const StatusView& view, const ResourceTree& tree,
+                            const ResourceEntry& entry) {
+  return is_degraded(view, entry.id) ||
+         (entry.parent >= 0 && is_degraded(view, tree.at(tree.top_of(entry.parent)).id)) ||
+         std::ranges::any_of(entry.children,
+                             [&](int child) { return is_degraded(view, tree.at(child).id); });
+}
+
 Json resource_rows(const cib::Document& cib, const StatusView& view, const ResourceTree& tree) {
   Descriptions descriptions;
   add_descriptions(cib_edit::section(cib, "resources"), descriptions);
@@ -141,15 +156,19 @@ Json resource_rows(const cib::Document& cib, const StatusView& view, const Resou
     row["agent"] = entry.variant == model::Variant::primitive ? first.agent.text() : "";
     row["description"] = description == nullptr ? "" : description;
     row["parameter"] = key_parameter(first);
-    row["state"] = is_known ? badge(run_state_text(entry.state), severity_of(entry.state))
-                            : badge("unknown", "off");
+    const bool is_weak = is_in_degraded_service(view, tree, entry);
+    row["state"] = !is_known ? badge("unknown", "off")
+                   : is_weak && entry.state == RunState::started
+                       ? badge("degraded", "warning")
+                       : badge(run_state_text(entry.state), severity_of(entry.state));
     row["nodes"] = entry.nodes;
     row["promoted"] = entry.promoted;
     row["enabled"] = entry.is_enabled && entry.state != RunState::disabled;
     row["managed"] = entry.is_managed;
     row["device"] = entry.is_device;
     row["has_failed"] = has_failed;
-    row["urgency"] = entry.is_down ? 2 : static_cast<int>(has_failed || !entry.is_managed);
+    row["urgency"] =
+        entry.is_down ? 2 : static_cast<int>(has_failed || is_weak || !entry.is_managed);
   }
   return rows;
 }
@@ -164,10 +183,12 @@ Json health_badge(const StatusView& view) {
 }
 
 Json unit_counts(const StatusView& view, const ResourceTree& tree) {
-  std::map<std::string, int> counts = {{"running", 0}, {"down", 0}, {"disabled", 0}};
+  std::map<std::string, int> counts = {
+      {"running", 0}, {"degraded", 0}, {"down", 0}, {"disabled", 0}};
   for (const ResourceEntry* unit : tree.units()) {
     if (!unit->is_device && view.cluster.synced) {
       ++counts[unit->is_down ? "down" : unit->nodes.empty() ? "disabled" : "running"];
+      counts["degraded"] += is_degraded(view, unit->id) ? 1 : 0;
     }
   }
   return counts;

@@ -35,12 +35,15 @@ void add_advice_rows(const StatusView& view, ProblemRows& rows) {
       {"stop-all-resources=false", "Start resources"},
       {"--all", "End standby"}};
   for (const Advice& each : advice(view)) {
-    if (!each.command.empty() && each.command.front() == "resource") {
+    if (each.command.size() > 1 && each.command[1] == "cleanup") {
       continue;  // Failures have their own rows.
     }
     const std::string text = each.sentence();
     const std::size_t end = text.find(". ");
-    ProblemRow row{view.cluster.view.quorate ? "warning" : "critical", text.substr(0, end)};
+    const char* const severity = each.raises_level ? "warning" : "info";
+    ProblemRow row{.severity = view.cluster.view.quorate ? severity : "critical",
+                   .title = text.substr(0, end),
+                   .resource = each.resource};
     if (const auto button = buttons.find(each.command.empty() ? "" : each.command.back());
         button != buttons.end()) {
       row.button = button->second;

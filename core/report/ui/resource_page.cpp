@@ -5,6 +5,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/secrets.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/report/plan/dependencies.h"
 #include "core/report/plan/explain.h"
@@ -54,6 +55,36 @@ Json placement_rows(const model::ClusterState& state, const ResourceTree& tree, 
     rows.push_back({{"id", tree.at(primitive).id}, {"nodes", nodes}});
   }
   return rows;
+}
+
+/// By node: the promotion scores of a promotable clone, and the attributes in which agents report
+/// the state of the replication. Null for other resources.
+Json replication_rows(const model::ClusterState& state, const ResourceTree& tree, int top) {
+  const model::Resource& outer = state.resource(tree.at(top).instances.front());
+  if (!(outer.bundled >= 0 ? state.resource(outer.bundled) : outer).promotable) {
+    return nullptr;
+  }
+  std::vector<int> primitives;
+  add_primitive_entries(tree, top, primitives);
+  Json nodes = Json::object();
+  for (const model::NodeState& node : state.nodes) {
+    Strings scores;
+    Json attributes = Json::object();
+    for (const auto& [name, value] : node.attributes) {
+      const auto is_its_score = [&name = name](const std::string& id) {
+        return name.substr(0, name.find(':')) == "master-" + id;
+      };
+      if (std::ranges::any_of(primitives,
+                              [&](int each) { return is_its_score(tree.at(each).id); })) {
+        scores.push_back(value);
+      } else if (!name.starts_with('#') && !name.starts_with("master-") &&
+                 !name.starts_with("fail-count-") && !name.starts_with("last-failure-")) {
+        attributes[name] = holds_secret(name, value) ? kHiddenSecret : value;
+      }
+    }
+    nodes[node.name] = {{"score", join(scores, ", ")}, {"attributes", attributes}};
+  }
+  return nodes;
 }
 
 Json operation_rows(const pugi::xml_node& element) {
@@ -119,6 +150,7 @@ Result<Json> resource_page(const cib_edit::Snapshot& at, const StatusView& view,
   const pugi::xml_node element = cib_edit::find_resource(at.cib, id);
   return Json{
       {"placement", placement_rows(view.state, tree, index)},
+      {"replication", replication_rows(view.state, tree, tree.top_of(index))},
       {"explanations", explained ? parse_json(explanation_json(*explained)) : Json::array()},
       {"graph", parse_json(*graph)},
       {"parameters", settings_of(element, "instance_attributes")},

@@ -8,7 +8,7 @@ import shutil
 from .process import call
 
 OPTIONAL = re.compile(r"pcs(-snmp)?|crmsh|sbd|booth(-pacemaker)?|corosync-(qdevice|qnetd|notifyd)|dlm-controld|drbd-utils|"
-                      r"pacemaker-remote|(lib)?mainstay(-.+)?")
+                      r"pacemaker-remote|resource-agents-paf|(lib)?mainstay(-.+)?")
 STATE = ("/var/lib/pcsd", "/var/lib/mainstay", "/var/lib/mainstay-gate", "/etc/mainstay", "/etc/booth")
 
 

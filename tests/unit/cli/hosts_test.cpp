@@ -175,11 +175,15 @@ TEST(Hosts, LogWhatAnOrderChanges) {
 TEST(Hosts, AReportHasNoPasswords) {
   auto cib = cib_edit::two_nodes();
   cib_edit::must_apply(
-      cib, cib_edit::create(cib, "ipmi stonith:fence_ipmilan ip=10.0.0.3 passwd=one Password=two",
-                            false));
-  const std::string text = without_secrets(cib);
+      cib,
+      cib_edit::create(
+          cib, "ipmi stonith:fence_ipmilan ip=10.0.0.3 passwd=one Password=two unheard_of=three",
+          false));
+  std::vector<cib::MaskedValue> masked;
+  const std::string text = without_secrets(cib, masked);
+  EXPECT_EQ(masked.size(), 3U);
   EXPECT_THAT(text, testing::HasSubstr("name=\"ip\" value=\"10.0.0.3\""));
-  EXPECT_THAT(text, testing::Not(testing::ContainsRegex("\"(one|two)\"")));
+  EXPECT_THAT(text, testing::Not(testing::ContainsRegex("\"(one|two|three)\"")));
 }
 
 }  // namespace

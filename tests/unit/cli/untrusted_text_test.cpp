@@ -40,7 +40,9 @@ TEST(Report, HasNoCredentialsOfAWebhook) {
                "name='webhook_header' value='Authorization: Bearer XYZ'/></instance_attributes>"
                "<recipient id='r' value='https://chat/hooks/XYZ'/></alert></alerts>"}},
       {}, {}));
-  EXPECT_THAT(without_secrets(cib), AllOf(Not(HasSubstr("XYZ")), HasSubstr("https://chat/")));
+  std::vector<cib::MaskedValue> masked;
+  EXPECT_THAT(without_secrets(cib, masked),
+              AllOf(Not(HasSubstr("XYZ")), HasSubstr("https://chat/")));
 }
 
 TEST(Journal, ThatWasCutSaysSo) {

@@ -203,11 +203,50 @@ TEST_F(Proposals, KeepWhatAclsHide) {
 
 TEST_F(Proposals, RestoreTargetRoles) {
   const std::string before = exported(cib, View::with_state);
-  const RoleChange change = set_target_roles(cib, {{"A", "Started"}, {"B", "Stopped"}}, false);
+  const RoleChange change = pause_primitives(cib, {"A", "B"}, "apply", false);
   ASSERT_TRUE(cib.apply(change.edits, {}, {}));
-  EXPECT_EQ(at("concat(//*[@id='role']/@value, //*[@id='B']//@value)"), "StartedStopped");
-  ASSERT_TRUE(cib.apply(set_target_roles(cib, change.previous, false).edits, {}, {}));
+  EXPECT_EQ(at("concat(//*[@id='role']/@value, //*[@id='B']//*[@name='target-role']/@value)"),
+            "Stoppedstopped");
+  ASSERT_TRUE(cib.apply(resume_primitives(cib, change.previous, false), {}, {}));
   EXPECT_EQ(exported(cib, View::with_state), before);
+}
+
+TEST_F(Proposals, KeepATargetRoleThatWasSetDuringAPause) {
+  const RoleChange change = pause_primitives(cib, {"B"}, "apply", false);
+  ASSERT_TRUE(cib.apply(change.edits, {}, {}));
+  cib.mutable_root().select_node("//*[@id='B']//*[@name='target-role']").node().attribute("value") =
+      "Stopped";
+  ASSERT_TRUE(cib.apply(resume_primitives(cib, change.previous, false), {}, {}));
+  EXPECT_EQ(at("concat(//*[@id='B']//@value, count(//*[@id='B']//nvpair))"), "Stopped1");
+}
+
+TEST_F(Proposals, NameTheRunTimeStateThatMembersLose) {
+  const auto lost_with = [this](const char* resources) {
+    return propose_text(cib, formatted("resources: {{{}}}\nformat: 1", resources))->lost_state;
+  };
+  apply(
+      "resources: {G: {meta: {maintenance: true}, group: {B: {agent: lsb:b}, C: {agent: lsb:c}}}}");
+  ASSERT_EQ(at("string(//*[@id='G']/meta_attributes//@name)"), "maintenance");
+  EXPECT_EQ(lost_with("H: {group: {B: {agent: lsb:b}, C: {agent: lsb:c}}}"),
+            Strings{"run-time state is lost: maintenance=true of G no longer applies to B, C"});
+  EXPECT_EQ(lost_with("G: {group: {B: {agent: lsb:b}}}, C: {agent: lsb:c}").size(), 1U);
+  EXPECT_EQ(
+      lost_with("H: {meta: {maintenance: true}, group: {B: {agent: lsb:b}, C: {agent: lsb:c}}}"),
+      Strings{});
+  EXPECT_EQ(
+      lost_with("G: {meta: {maintenance: false}, group: {B: {agent: lsb:b}, C: {agent: lsb:c}}}"),
+      Strings{});
+}
+
+TEST_F(Proposals, APartialExportDeletesNothingForAnotherUser) {
+  const auto readable = cib::Document::parse(
+      cib::readable_text(cib, {.name = "alice", .privileged = false}), "readable");
+  const std::string text = yaml_text(export_configuration(*readable, View::configuration, "alice"));
+  EXPECT_THAT(text, HasSubstr("partial-for: alice"));
+  const auto by_root = propose_text(cib, text);
+  ASSERT_FALSE(by_root);
+  EXPECT_THAT(by_root.error().context, HasSubstr("cannot delete 'resources/G/group/C'"));
+  EXPECT_TRUE(propose_text(*readable, text, {.may_be_partial = true, .restricted_user = "alice"}));
 }
 
 }  // namespace

@@ -44,6 +44,30 @@ std::vector<std::string> take(Transition& transition,
   return names;
 }
 
+TEST(Transition, LimitsTheLiveMigrationsOfSourceAndTarget) {
+  const auto migration = [](int id, const char* resource, const char* source, const char* target) {
+    GraphAction action = graph_action(id, "migrate_to", resource);
+    action.node = source;
+    action.meta = {{"migrate_source", source}, {"migrate_target", target}};
+    return action;
+  };
+  Transition transition(
+      {.actions = {migration(1, "A", "node1", "node2"), migration(2, "B", "node1", "node3"),
+                   migration(3, "C", "node3", "node2"), migration(4, "D", "node3", "node4"),
+                   graph_action(5, "start", "E")},
+       .decisions = {},
+       .warnings = {},
+       .recheck_at = {}},
+      {});
+  EXPECT_THAT(take(transition, ActionBudget(100, 100, {}, 1)),
+              ElementsAre("migrate_to A on node1", "migrate_to D on node3", "start E on node1"));
+  DispatchedAction arriving = running("migrate_from", "A");
+  arriving.meta = {{"migrate_source", "node1"}, {"migrate_target", "node2"}};
+  EXPECT_THAT(take(transition, ActionBudget(100, 100, {{"k", arriving}}, 1)), IsEmpty());
+  EXPECT_THAT(take(transition, ActionBudget(100, 100, {}, 1)),
+              ElementsAre("migrate_to B on node1"));
+}
+
 TEST(Transition, HandsOutWhatIsReadyAndOnlyThat) {
   Transition transition(
       {.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B", {1}),

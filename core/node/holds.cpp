@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/node/holds.h"
+
+#include <set>
+
+#include "core/base/words.h"
+
+namespace mainstay::node {
+
+void Holds::add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer) {
+  const bool is_turn = hold.kind == ipc::Hold::Kind::resource;
+  if (is_turn && peer.user.name != "root") {
+    clients_.answer(id, {.error = fail(Errc::permission_denied,
+                                       "permission denied: only root can run an agent's action")});
+  } else if ((is_turn ? turns_.size() : procedures_.size()) >= kMaxOfEachKind) {
+    clients_.answer(id,
+                    {.error = fail(Errc::limit_exceeded,
+                                   "too many commands are running on this node. Try again later")});
+  } else if (is_turn) {
+    turns_.try_emplace(id, loop_);
+    executor_.take_turn(id, hold.name, [this, id, limit = hold.limit] {
+      if (const auto turn = turns_.find(id); turn != turns_.end()) {
+        // A suspended client must not block the recovery of the resource.
+        turn->second.after(limit, [this, id] { executor_.end_turn(id); });
+        clients_.answer(id, {});
+      }
+    });
+  } else {
+    procedures_[id] = hold.name;
+    publish_procedures();
+    clients_.answer(id, {});
+  }
+}
+
+void Holds::remove(std::uint64_t id) {
+  if (turns_.erase(id) > 0) {
+    executor_.end_turn(id);
+  } else if (procedures_.erase(id) > 0) {
+    publish_procedures();
+  }
+}
+
+void Holds::publish_procedures() const {
+  std::set<std::string> names;
+  for (const auto& [id, name] : procedures_) {
+    names.insert(name);
+  }
+  publish_({.name = ipc::kProceduresAttribute,
+            .value = names.empty() ? std::nullopt
+                                   : std::optional(join({names.begin(), names.end()}, " ")),
+            .is_private = true});
+}
+
+}  // namespace mainstay::node

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The guides that first_month.py tests. The commands that set up, operate and repair each service are in its page."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class Guide:
+    name: str
+    page: str             # see how_to.blocks()
+    packages: tuple
+    set_up: tuple         # the sections that create the service
+    resource: str         # the one that crashes
+    address: str          # the resource of the address to which the client connects
+    write: str            # on the client: writes the record $n; exit code 0 means acknowledged
+    read: str             # prints all records; on the client, or on each of `stores`
+    kill: str             # on a node: kills the server
+    rejoin: str = ""      # the section that repairs a node which has lost its power while it had the address
+    stores: tuple = ()    # the web servers, whose logs have the records
+    prepare: str = ""     # on each node, before the page's commands
+    create: str = "true"  # on the client: creates the table
+    replicates: tuple = ()       # patterns in the output of "Check replication" when the replica is up to date
+    has_replica: bool = True
+    repairs_before_start: bool = False  # `rejoin` starts the cluster itself
+    is_synchronous: bool = True         # a power loss loses no acknowledged record
+    may_diverge: bool = False           # the former primary may require the section "Recover from replication error 1236"
+
+
+REQUEST = "curl --silent --fail --max-time 1 --output /dev/null http://192.168.56.10/?record=$n"
+REQUESTS = r"grep -oP 'record=\K[0-9]+' /var/log/apache2/access.log"
+GETTING_STARTED = Guide(
+    name="getting_started", page="getting-started.md", packages=(), set_up=(), resource="Web", address="VIP",
+    write=REQUEST, read=REQUESTS, stores=("node1", "node2"), kill="systemctl kill --signal=SIGKILL apache2", has_replica=False,
+    # Apache logs a request after its response.
+    is_synchronous=False)
+
+HAPROXY = Guide(
+    name="haproxy", page="haproxy", packages=("haproxy",), set_up=("Configure HAProxy", "Create the resources"),
+    resource="haproxy", address="haproxy-vip", write=REQUEST, read=REQUESTS, stores=("web1", "web2"),
+    kill="systemctl kill --signal=SIGKILL haproxy", rejoin="Recover a failed node")
+
+DATABASE_SECTIONS = ("Prepare the servers", "Create the resources")
+PGDATA = "/var/lib/postgresql/15/main"
+PSQL = "PGCONNECT_TIMEOUT=2 PGPASSWORD=APP_PASSWORD /usr/lib/postgresql/15/bin/psql -h 192.168.56.10 -U app -d shop -Atqc"
+POSTGRESQL = Guide(
+    name="pgsql", page="postgresql", packages=("postgresql", "resource-agents-paf"), set_up=DATABASE_SECTIONS,
+    resource="pgsql", address="pgsql-vip",
+    # The hosts inherit this machine's files, which may include PostgreSQL's configuration without its data.
+    prepare=f"[ -d {PGDATA} ] || {{ rm -rf /etc/postgresql/15/main; pg_createcluster 15 main; }}",
+    replicates=(r"^node[12]\|streaming$",),
+    create=f"{PSQL} 'CREATE TABLE written (n integer)'",
+    write=f'{PSQL} "INSERT INTO written VALUES ($n)"',
+    read=f"{PSQL} 'SELECT n FROM written'",
+    kill=f"kill -KILL $(head -1 {PGDATA}/postmaster.pid)",
+    rejoin="Rejoin a failed primary", repairs_before_start=True, is_synchronous=False)
+
+SQL = "mariadb --connect-timeout=1 -h 192.168.56.20 -u app -pAPP_PASSWORD -Nse"
+MARIADB = Guide(
+    name="mariadb", page="mariadb", packages=("mariadb-server", "bc"), set_up=DATABASE_SECTIONS, resource="db", address="db-vip",
+    replicates=(r"readable\s+: 1", r"^Rpl_semi_sync_master_clients\s+1$", r"^Rpl_semi_sync_master_status\s+ON$"),
+    create=f"{SQL} 'CREATE TABLE shop.written (n INTEGER PRIMARY KEY)'",
+    write=f'{SQL} "INSERT INTO shop.written VALUES ($n)"',
+    read=f"{SQL} 'SELECT n FROM shop.written'",
+    kill="kill -KILL $(ps -o ppid= $(cat /run/mysqld/mysqld.pid)) $(cat /run/mysqld/mysqld.pid)",
+    rejoin="Rejoin a failed primary", may_diverge=True)
+
+REDIS_CLIENT = "REDISCLI_AUTH=REDIS_PASSWORD redis-cli -h 192.168.56.30"
+REDIS = Guide(
+    name="redis", page="redis", packages=("redis-server",), set_up=DATABASE_SECTIONS, resource="cache", address="cache-vip",
+    replicates=(r"master-cache", r"^slave0:.*state=online"),
+    create=f"{REDIS_CLIENT} PING | grep PONG",
+    # If a replica is connected, it must also acknowledge the write.
+    write=f"printf 'SADD written %s\\nWAIT 1 500\\nINFO replication\\n' $n | {REDIS_CLIENT} --no-raw | awk "
+          r"'NR == 1 { saved = /^\(integer\) 1/ } NR == 2 { copied = /^\(integer\) 1/ } /connected_slaves:0/ { alone = 1 } "
+          "END { exit !(saved && (copied || alone)) }'",
+    read=f"{REDIS_CLIENT} SMEMBERS written",
+    kill="kill -KILL $(cat /run/redis/redis-server.pid)",
+    rejoin="Rejoin a failed primary")
+
+GUIDES = (GETTING_STARTED, HAPROXY, POSTGRESQL, MARIADB, REDIS)

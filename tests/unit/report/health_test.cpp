@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether services are up, degraded or down, and how `status` reports that.
+#include "core/forecast/health.h"
+
+#include <gmock/gmock.h>
+
+#include "core/base/format.h"
+#include "core/report/plan/change_plan.h"
+#include "core/report/status/health_summary.h"
+#include "tests/unit/report/running_cluster.h"
+
+namespace mainstay::report {
+namespace {
+
+using forecast::Condition;
+using forecast::Obstacle;
+using testing::HasSubstr;
+using testing::Not;
+
+StatusView assessed(const test::Cib& cib, bool is_partial = false) {
+  ipc::ClusterStatus cluster;
+  cluster.connected = cluster.synced = cluster.view.quorate = true;
+  const cib_edit::Snapshot at{.cib = cib.document(), .is_partial = is_partial};
+  StatusView view = *make_status_view(at.cib, cluster, LocalTime{});
+  assess_health(view, at);
+  return view;
+}
+
+/// Db is promoted on node1, and has a replica on node2.
+struct Replicated {
+  std::string score = {};  ///< of the replica
+  test::NvPairs meta = {};
+  test::Elements constraints = {};
+  bool is_running = true;
+  int nodes = 2;
+  int bystanders = 0;  ///< further resources, which are disabled
+
+  test::Cib cib() const {
+    const test::Element db = test::primitive("Db", "ocf:pacemaker:Stateful");
+    test::NvPairs all_meta = meta;
+    all_meta.push_back({"promotable", "true"});
+    test::Element replica =
+        test::node_state(2).history(db, {is_running ? test::operation_result("start", 0, 0)
+                                                    : test::operation_result("monitor", 7, 7)});
+    test::Cib all = test::two_nodes({test::clone("Db-clone", db).meta(all_meta)}, constraints,
+                                    {test::node_state(1)
+                                         .history(db, {test::operation_result("promote", 0, 0)})
+                                         .transient({{"master-Db", "10"}})});
+    all.nodes = test::nodes(nodes);
+    if (nodes > 1) {
+      all.status.push_back(score.empty() ? replica : replica.transient({{"master-Db", score}}));
+    }
+    for (int i = 0; i < bystanders; ++i) {
+      all.resources.push_back(
+          test::primitive(formatted("B{}", i)).meta({{"target-role", "Stopped"}}));
+    }
+    return all;
+  }
+  bool is_degraded() const {
+    return !services_in(assessed(cib()).health, Condition::degraded).empty();
+  }
+};
+
+test::Element promotion_on_node2(const std::string& score) {
+  return test::location("l", "Db-clone", "node2", score).with({{"role", "Promoted"}});
+}
+
+/// Web runs on node1.
+test::Cib web(const test::Elements& constraints = {}, const test::NvPairs& of_node2 = {}) {
+  return test::two_nodes({test::primitive("Web").meta({{"migration-threshold", "1"}})}, constraints,
+                         {test::node_running(1, {"Web"}).transient({{"pingd", "1"}, {"role", "1"}}),
+                          test::node_running(2, {}, {"Web"}).transient(of_node2)});
+}
+
+test::Elements only_with(const char* attribute) {
+  return {test::location(
+      "l", "Web", test::rule("r", "-INFINITY", test::expression("e", attribute, "lt", "1")))};
+}
+
+TEST(Health, ACloneIsDegradedWithoutAnInstanceThatMayBePromoted) {
+  EXPECT_TRUE(Replicated{}.is_degraded());
+  EXPECT_TRUE(Replicated{.score = "-INFINITY"}.is_degraded());
+  EXPECT_FALSE(Replicated{.score = "5"}.is_degraded());
+  EXPECT_FALSE(Replicated{.score = "0"}.is_degraded());
+  EXPECT_FALSE(Replicated{.constraints = {promotion_on_node2("10")}}.is_degraded());
+}
+
+TEST(Health, ACloneIsDegradedWithoutAnInstance) {
+  const auto clone =
+      assessed(Replicated{.score = "5", .is_running = false}.cib()).health["Db-clone"];
+  EXPECT_EQ(degradation_text(clone), "runs only 1 of 2 instances");
+}
+
+TEST(Health, ACloneIsNotDegradedByItsConfiguration) {
+  EXPECT_FALSE(Replicated{.nodes = 1}.is_degraded());
+  EXPECT_FALSE(
+      (Replicated{.score = "5", .constraints = {promotion_on_node2("-INFINITY")}}.is_degraded()));
+  EXPECT_FALSE((Replicated{.constraints = {test::location("l", "Db-clone", "node2", "-INFINITY")},
+                           .is_running = false}
+                    .is_degraded()));
+  for (const test::NvPair& option : test::NvPairs{
+           {"target-role", "Stopped"}, {"target-role", "Unpromoted"}, {"is-managed", "false"}}) {
+    EXPECT_FALSE(Replicated{.meta = {option}}.is_degraded()) << option.name << "=" << option.value;
+  }
+}
+
+TEST(Health, ALargeClusterHasTheSameVerdictForAClone) {
+  EXPECT_TRUE((Replicated{.score = "-INFINITY", .bystanders = 3000}.is_degraded()));
+  EXPECT_FALSE((Replicated{.score = "5", .bystanders = 3000}.is_degraded()));
+}
+
+TEST(Health, ABanAFailCountOrLostConnectivityDegradesAResource) {
+  EXPECT_EQ(assessed(web()).health["Web"].survives, true);
+  for (const test::Cib& cib :
+       {web({test::location("cli-ban-Web-on-node2", "Web", "node2", "-INFINITY")}),
+        web({}, {{"fail-count-Web#monitor_10000", "1"}}),
+        web(only_with("pingd"), {{"pingd", "0"}})}) {
+    const forecast::ServiceHealth service = assessed(cib).health["Web"];
+    EXPECT_EQ(service.obstacle, Obstacle::no_node) << cib.xml();
+    EXPECT_EQ(service.node, "node1");
+  }
+}
+
+TEST(Health, ADeliberateRestrictionDoesNotDegradeAResource) {
+  test::Cib apart = web({test::colocation("c", "Web", "Other", "-INFINITY")});
+  apart.resources.push_back(test::primitive("Other"));
+  apart.status[1] = test::node_running(2, {"Other"}, {"Web"});
+  for (const test::Cib& cib :
+       {web({test::location("pin", "Web", "node2", "-INFINITY")}), web({}, {{"standby", "on"}}),
+        web(only_with("role"), {{"role", "0"}}), apart}) {
+    const forecast::ServiceHealth service = assessed(cib).health["Web"];
+    EXPECT_EQ(service.condition(), Condition::up) << cib.xml();
+    EXPECT_EQ(service.survives, false) << cib.xml();
+  }
+}
+
+TEST(Health, AResourceIsDegradedIfItsNodeCannotBeFenced) {
+  for (const int bystanders : {0, 3000}) {
+    for (const char* const fenced : {"node1", "node2"}) {
+      test::Cib cib = web();
+      cib.properties = {};
+      cib.resources.push_back(
+          test::primitive("F", "stonith:fence_ipmilan").params({{"pcmk_host_list", fenced}}));
+      for (int i = 0; i < bystanders; ++i) {
+        cib.resources.push_back(
+            test::primitive(formatted("B{}", i)).meta({{"target-role", "Stopped"}}));
+      }
+      EXPECT_EQ(assessed(cib).health["Web"].obstacle,
+                std::string_view(fenced) == "node1" ? Obstacle::none : Obstacle::no_fencing)
+          << bystanders;
+    }
+  }
+}
+
+TEST(Health, LostRedundancyIsAWarningWithARemedy) {
+  const StatusView view = assessed(Replicated{}.cib());
+  EXPECT_THAT(health_line(health_summary(view)),
+              HasSubstr("WARNING - 1 resource running. Db-clone cannot fail over."));
+  EXPECT_THAT(status_text(view, false, false),
+              HasSubstr("Db-clone cannot fail over: no other running instance"));
+  EXPECT_THAT(
+      status_text(
+          assessed(web({test::location("cli-ban-Web-on-node2", "Web", "node2", "-INFINITY")})),
+          false, false),
+      HasSubstr("To remove the ban, run: mainstay resource clear Web"));
+  EXPECT_EQ(health_summary(assessed(Replicated{.score = "5"}.cib())).level,
+            HealthSummary::Level::ok);
+  EXPECT_EQ(health_summary(assessed(Replicated{}.cib(), true)).level, HealthSummary::Level::ok);
+}
+
+TEST(Health, APlanNamesTheRedundancyThatAChangeTakes) {
+  const auto plan_with = [](const char* id) {
+    const cib::Edit edit{.path = "/cib/configuration/constraints",
+                         .xml = test::location(id, "Web", "node2", "-INFINITY").xml()};
+    return plan_change(web().document(), {{edit}, {}, {}}, {})->text;
+  };
+  EXPECT_THAT(plan_with("cli-ban-Web-on-node2"),
+              HasSubstr("Warning: afterwards, Web cannot fail over"));
+  EXPECT_THAT(plan_with("pin"), Not(HasSubstr("fail over")));
+  EXPECT_THAT(
+      plan_change(Replicated{.score = "5"}.cib().document(), {}, {}, {.standby = "node2"})->text,
+      HasSubstr("Reduced redundancy:\n  Db:1 would be stopped"));
+}
+
+}  // namespace
+}  // namespace mainstay::report
