@@ -27,6 +27,18 @@ std::vector<std::string> chosen_path(const CLI::App& app) {
   return path;
 }
 
+std::string option_suggestion(const CLI::App& command, const std::string& word) {
+  std::vector<std::string> known;
+  for (const CLI::App* each = &command; each != nullptr; each = each->get_parent()) {
+    for (const CLI::Option* option : each->get_options()) {
+      known.insert(known.end(), option->get_lnames().begin(), option->get_lnames().end());
+    }
+  }
+  const std::string name = word.substr(2, word.find('=') - 2);
+  const std::string meant = nearest_word(name, known);
+  return meant.empty() || meant == name ? "" : "; did you mean '--" + meant + "'?";
+}
+
 /// The library reports "a subcommand is required" even if an unknown one was given.
 std::string describe(const CLI::App& group, const std::vector<std::string>& words,
                      const CLI::ParseError& error) {
@@ -34,8 +46,16 @@ std::string describe(const CLI::App& group, const std::vector<std::string>& word
   for (const CLI::App* command : group.get_subcommands(nullptr)) {
     known.push_back(command->get_name());
   }
-  if (known.empty() || words.empty()) {
+  if (words.empty()) {
     return error.what();
+  }
+  const std::string suggestion =
+      words.front().starts_with("--") ? option_suggestion(group, words.front()) : "";
+  if (known.empty()) {
+    return error.what() + suggestion;
+  }
+  if (words.front().starts_with("--")) {
+    return "unknown option '" + words.front() + "'" + suggestion;
   }
   const std::string meant = nearest_word(words.front(), known);
   return "unknown command '" + words.front() + "'" +

@@ -22,7 +22,8 @@ std::string quoted_list(const Strings& words) {
 Result<std::pair<std::string, std::string>> split_option(const std::string& token) {
   const std::size_t equals = token.find('=');
   if (equals == std::string::npos) {
-    return fail(Errc::invalid_input, "missing value of '" + token + "' option");
+    return fail(Errc::invalid_input,
+                "missing value of '" + token + "' option. Write NAME=VALUE without blanks");
   }
   if (equals == 0) {
     return fail(Errc::invalid_input, "missing key in '" + token + "' option");

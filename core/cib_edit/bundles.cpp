@@ -11,6 +11,7 @@
 
 #include "core/base/number.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/mistakes.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -235,8 +236,7 @@ class BundleWriter {
           names.emplace_back(each.name);
         }
         (force_ ? warnings_ : errors_)
-            .push_back(formatted("invalid {} option '{}', allowed options are: {}", part, name,
-                                 quoted_list(names)));
+            .push_back(unknown_option_text(part + " option", name, names));
       }
       const char* const wanted =
           option == known.end() || value.empty() ? nullptr : wanted_instead(option->value, value);

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <string_view>
 
+#include "core/base/format.h"
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/create_resource.h"
 
 namespace mainstay::cib_edit {
@@ -22,7 +24,9 @@ Status read_operations(const Strings& words, std::vector<OperationArguments>& op
       continue;
     }
     if (operations.empty()) {
-      return fail(Errc::invalid_input, "'" + word + "' does not appear to be a valid action name");
+      return fail(Errc::invalid_input, formatted("'{0}' does not appear to be a valid action name. "
+                                                 "Name the operation first, as in 'op monitor {0}'",
+                                                 word));
     }
     auto option = split_option(word);
     if (!option) {
@@ -44,7 +48,23 @@ Status read_operations(const Strings& words, std::vector<OperationArguments>& op
                     "When using 'op' you must specify an operation name and at least one option");
 }
 
+/// For a word that is correct in another place, or in another tool. Empty if it is none of these.
+std::string misplaced_keyword(const std::string& word) {
+  if (cib::is_one_of(word, {"monitor", "start", "stop", "promote", "demote", "notify"})) {
+    return formatted("'{0}' is an operation. Write 'op {0}'", word);
+  }
+  if (word == "params") {
+    return "parameters require no keyword. Omit 'params'";
+  }
+  return word == "group" ? "'group' requires --future. Write '--group ID' instead" : "";
+}
+
 Status read_into(Options& target, const Strings& words) {
+  for (const std::string& word : words) {
+    if (const std::string remedy = misplaced_keyword(word); !remedy.empty()) {
+      return fail(Errc::invalid_input, remedy);
+    }
+  }
   auto options = parse_options(words);
   if (!options) {
     return options.error();

@@ -12,6 +12,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/clones.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/option_check.h"
 
@@ -402,17 +403,21 @@ Strings parameter_complaints(const agent::AgentInfo& metadata, const Options& pa
     known.push_back(parameter.name);
   }
   std::sort(known.begin(), known.end());
+  Strings errors;
   Strings unknown;
   for (const auto& [name, value] : parameters) {
     // Any agent takes these two from the shell library.
     if (!std::binary_search(known.begin(), known.end(), name) && name != "trace_ra" &&
         name != "trace_file") {
-      unknown.push_back(name);
+      if (const std::string remedy = parameter_remedy(name, value, known); remedy.empty()) {
+        unknown.push_back(name);
+      } else {
+        errors.push_back(formatted("invalid resource option '{}'{}", name, remedy));
+      }
     }
   }
   const std::string allowed = known.empty() ? std::string("there are no options allowed")
                                             : "allowed options are: " + quoted_list(known);
-  Strings errors;
   if (!unknown.empty()) {
     errors.push_back(formatted("invalid resource option{} {}, {}",
                                unknown.size() == 1 ? "" : "s:", quoted_list(unknown), allowed));
@@ -440,13 +445,15 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
       findings.push_back(cannot_promote(agent.text(), arguments.id));
     }
     if (!findings.empty() && !arguments.force) {
-      return fail(Errc::invalid_input, join(findings, ", use --force to override\nError: ") +
-                                           ", use --force to override");
+      return fail(Errc::invalid_input, overridable_errors(findings));
     }
     change.warnings = findings;
-    const Strings repeated =
-        repeated_unique_values(cib, arguments.id, agent, *metadata, arguments.parameters);
-    change.warnings.insert(change.warnings.end(), repeated.begin(), repeated.end());
+    for (const Strings& doubts :
+         {repeated_unique_values(cib, arguments.id, agent, *metadata, arguments.parameters),
+          doubtful_values(*metadata, arguments.parameters),
+          misplaced_parameters(*metadata, arguments.meta)}) {
+      change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
+    }
   }
   for (const Options* meta : {&arguments.meta, &arguments.clone_meta}) {
     const Strings doubts = doubts_about(cib::OptionOwner::resource, *meta);

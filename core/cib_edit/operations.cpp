@@ -13,6 +13,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/option_check.h"
 
 namespace mainstay::cib_edit {
@@ -93,11 +94,10 @@ Strings operation_errors(const OperationArguments& operation) {
   Strings errors;
   for (const auto& [name, value] : operation.options) {
     const cib::Option* const option = cib::find_option(cib::OptionOwner::operation, name);
-    const std::string problem =
-        option == nullptr
-            ? "invalid resource operation option '" + name +
-                  "', allowed options are: " + known_names(cib::OptionOwner::operation)
-            : value_error(*option, name, value);
+    const std::string problem = option == nullptr
+                                    ? unknown_option_text("resource operation option", name,
+                                                          option_names(cib::OptionOwner::operation))
+                                    : value_error(*option, name, value);
     if (!problem.empty()) {
       errors.push_back(problem);
     }

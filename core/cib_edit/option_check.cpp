@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "core/base/format.h"
-#include "core/base/nearest_word.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/model/health_check.h"
 
 namespace mainstay::cib_edit {
@@ -36,7 +36,7 @@ std::string hint_at(cib::ValueKind kind) {
 std::string doubt_about(cib::OptionOwner owner, const std::string& name, const std::string& value) {
   const cib::Option* const option = cib::find_option(owner, name);
   if (option == nullptr) {
-    const std::string meant = nearest_word(name, option_names(owner));
+    const std::string meant = likely_name(name, option_names(owner));
     return meant.empty() ? "" : formatted("unknown option '{}'. Did you mean '{}'?", name, meant);
   }
   if (name == model::kHealthCheckMeta && !model::parse_health_check(value)) {
@@ -70,10 +70,6 @@ Strings option_names(cib::OptionOwner owner) {
   }
   std::sort(names.begin(), names.end());
   return names;
-}
-
-std::string known_names(cib::OptionOwner owner) {
-  return quoted_list(option_names(owner));
 }
 
 Strings doubts_about(cib::OptionOwner owner, const Options& values) {

@@ -16,8 +16,6 @@ std::string value_error(const cib::Option& option, const std::string& name,
 
 /// The current and older names of the options, sorted.
 Strings option_names(cib::OptionOwner owner);
-/// "'a', 'b'": every name that an option of this owner has or had.
-std::string known_names(cib::OptionOwner owner);
 
 /// Sentences about what is allowed and hardly meant: options of no effect, names that are nearly
 /// those of others, values that will not be understood.

@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/tags.h"
@@ -151,13 +152,14 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
       }
     }
     if (!findings.empty() && !arguments.force) {
-      return fail(Errc::invalid_input, join(findings, ", use --force to override\nError: ") +
-                                           ", use --force to override");
+      return fail(Errc::invalid_input, overridable_errors(findings));
     }
     change.warnings = findings;
-    const Strings repeated =
-        repeated_unique_values(cib, arguments.id, agent_of(primitive), *metadata, given);
-    change.warnings.insert(change.warnings.end(), repeated.begin(), repeated.end());
+    for (const Strings& doubts :
+         {repeated_unique_values(cib, arguments.id, agent_of(primitive), *metadata, given),
+          doubtful_values(*metadata, given), misplaced_parameters(*metadata, arguments.meta)}) {
+      change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
+    }
   }
   const Strings doubts = doubts_about(cib::OptionOwner::resource, arguments.meta);
   change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());

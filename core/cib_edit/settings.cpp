@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/remote_nodes.h"
 
@@ -26,13 +27,12 @@ Result<CibChange> set_properties(const cib::Document& cib, const Options& values
         errors.push_back(problem);
       }
     } else if (!value.empty() || property(cib, name).empty()) {  // whatever is there may be removed
-      errors.push_back("invalid cluster property option '" + name +
-                       "', allowed options are: " + known_names(cib::OptionOwner::cluster));
+      errors.push_back(unknown_option_text("cluster property option", name,
+                                           option_names(cib::OptionOwner::cluster)));
     }
   }
   if (!errors.empty() && !force) {
-    return fail(Errc::invalid_input,
-                join(errors, ", use --force to override\nError: ") + ", use --force to override");
+    return fail(Errc::invalid_input, overridable_errors(errors));
   }
   CibChange change;
   change.warnings = errors.empty() ? doubts_about(cib::OptionOwner::cluster, values) : errors;

@@ -27,14 +27,18 @@ std::string reason_of(const std::string& errors) {
   return line.substr(line.starts_with(program) ? program.size() : 0);
 }
 
-/// Empty if no other type is similar.
+/// A similar type, or the full name of an agent of this type. Empty if there is none.
 std::string agent_suggestion(const std::string& type, const Strings& agents) {
   Strings types;
   for (const std::string& agent : agents) {
     types.push_back(agent.substr(agent.rfind(':') + 1));
   }
   const std::string nearest = nearest_word(type, types);
-  return nearest.empty() || nearest == type ? "" : ". Did you mean '" + nearest + "'?";
+  const auto full = std::ranges::find(types, nearest) - types.begin();
+  return nearest.empty()
+             ? ""
+             : ". Did you mean '" +
+                   (nearest == type ? agents[static_cast<std::size_t>(full)] : nearest) + "'?";
 }
 
 Result<executor::Catalog> catalog_of(const Result<ProcessResult>& ended) {
@@ -88,8 +92,10 @@ Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& nam
     return within(blame(name), ended.error());
   }
   if (ended->exit_status != 0) {
+    Strings others = list("ocf").value_or({});
+    std::erase(others, name.text());
     return fail(Errc::not_found, blame(name) + ": " + reason_of(ended->errors) +
-                                     agent_suggestion(name.type, list("ocf").value_or({})));
+                                     agent_suggestion(name.type, others));
   }
   auto info = ocf::parse_metadata(ended->output);
   return info ? info : within(blame(name), info.error());

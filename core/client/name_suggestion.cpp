@@ -5,6 +5,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/base/nearest_word.h"
 #include "core/cib_edit/cib_index.h"
 
@@ -36,11 +37,18 @@ Strings missing_names(const Error& error, const Strings& args) {
 }
 
 std::string name_suggestion(const Strings& missing, const cib::Document& cib) {
-  Strings known = cib_edit::node_names(cib);
+  const Strings nodes = cib_edit::node_names(cib);
+  Strings known = nodes;
   add_resource_ids(known, cib_edit::section(cib, "resources"));
   for (const std::string& word : missing) {
-    if (std::ranges::find(known, word) != known.end()) {
-      continue;
+    if (std::ranges::count(nodes, word) > 0) {
+      return formatted(
+          "'{0}' is a node. To keep a resource off it, run: mainstay resource ban ID {0}", word);
+    }
+    if (const pugi::xml_node resource = cib_edit::find_resource(cib, word)) {
+      return formatted(
+          "'{0}' is a {1} resource. To list its constraints, run: mainstay constraint ref {0}",
+          word, resource.name());
     }
     if (const std::string nearest = nearest_word(word, known); !nearest.empty()) {
       return "Did you mean '" + nearest + "'?";

@@ -14,7 +14,7 @@ namespace mainstay::cli {
 Strings missing_names(const Error& error, const Strings& args);
 
 /// "Did you mean 'Web'?" for the first of `missing` that resembles a resource or node of `cib`.
-/// Empty if there is none.
+/// For the name of another kind of object, it names that kind. Empty if there is no suggestion.
 std::string name_suggestion(const Strings& missing, const cib::Document& cib);
 
 }  // namespace mainstay::cli

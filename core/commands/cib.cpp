@@ -16,7 +16,9 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_changes.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/create_resource.h"
 #include "core/cib_edit/file_lineage.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cib_edit/settings.h"
 #include "core/client/cib_file.h"
@@ -264,6 +266,30 @@ Result<Snapshot> snapshot_of(const Invocation& invocation) {
                   : Result<Snapshot>(document.error());
 }
 
+/// These do not change the exit code, because an agent may accept more than it lists.
+void warn_of_doubtful_values(const Invocation& invocation, const cib::Document& cib) {
+  constexpr std::size_t kMaxAgents = 50;  // Each costs a run of its script.
+  std::map<model::AgentName, Result<agent::AgentInfo>> agents;
+  for (const pugi::xpath_node& found :
+       cib_edit::section(cib, "resources")
+           .select_nodes(".//primitive[@type][instance_attributes]")) {
+    const model::AgentName name = cib_edit::agent_of(found.node());
+    if (!agents.contains(name) && agents.size() < kMaxAgents) {
+      agents.emplace(name, invocation.agents().describe(name));
+    }
+    Options values;
+    for (const pugi::xml_node pair : found.node().child("instance_attributes").children("nvpair")) {
+      values[pair.attribute("name").value()] = pair.attribute("value").value();
+    }
+    const auto info = agents.find(name);
+    for (const std::string& doubt : info != agents.end() && info->second
+                                        ? cib_edit::doubtful_values(*info->second, values)
+                                        : Strings()) {
+      print_warning(formatted("resource '{}': {}", cib_edit::id_of(found.node()), doubt));
+    }
+  }
+}
+
 int verify(const Invocation& invocation) {
   const auto snapshot = snapshot_of(invocation);
   if (!snapshot) {
@@ -287,6 +313,7 @@ int verify(const Invocation& invocation) {
     (void)corosync_conf::ConfSection::parse(corosync_conf_here().value_or(""), &notices);
     std::ranges::for_each(notices, [](const std::string& line) { print_warning(line); });
   }
+  warn_of_doubtful_values(invocation, snapshot->cib);
   for (const std::string& line : verdict.lines) {
     print_notice(line);
   }

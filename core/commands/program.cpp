@@ -17,6 +17,7 @@
 #include "core/client/name_suggestion.h"
 #include "core/client/planned.h"
 #include "core/client/remote_session.h"
+#include "core/commands/command_hints.h"
 #include "core/commands/commands.h"
 #include "core/commands/help.h"
 #include "core/commands/pcs_version.h"
@@ -220,6 +221,25 @@ void suggest_name(const Invocation& invocation) {
   }
 }
 
+/// The fault of a command line, with the command that was meant or else the syntax of this one.
+std::string explained(const CommandLine::Stop& stop, const Strings& arguments) {
+  for (const std::string& word : arguments) {
+    const std::string unknown = "unknown command '" + word + "'";
+    if (!stop.fault.starts_with(unknown)) {
+      continue;
+    }
+    if (const std::string hint = command_hint(stop.command, word); !hint.empty()) {
+      return formatted("{}. {}", unknown, hint);
+    }
+    return stop.fault == unknown && stop.command == Strings{"status"}
+               ? formatted("{}. To see one resource, run: mainstay resource status {}", unknown,
+                           word)
+               : stop.fault;
+  }
+  const std::string help = stop.command.empty() ? "" : help_text(stop.command);
+  return help.empty() ? stop.fault : stop.fault + "\n" + help.substr(0, help.find("\n\n"));
+}
+
 /// Only root can read the known hosts, and only these commands change them.
 void update_pcsd_files(const Choice& choice) {
   const bool may_change =
@@ -264,7 +284,8 @@ int run_command_line(int argc, char** argv) {
     }
     Strings command = stop->command;
     command.emplace_back("--help");
-    print_error(formatted("{}\nRun 'mainstay {}' for usage.", stop->fault, join(command, " ")));
+    print_error(formatted("{}\nRun 'mainstay {}' for usage.", explained(*stop, arguments),
+                          join(command, " ")));
     return stop->command == Strings{"status", "query"} ? kFailed : kBadUsage;  // There, 2 is "no".
   }
   if (choice.command == nullptr) {

@@ -9,6 +9,7 @@
 #include "core/cib_edit/clones.h"
 #include "core/cib_edit/constraint_parts.h"
 #include "core/cib_edit/create_resource.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/config_yaml/merge.h"
 
 namespace mainstay::config_yaml {
@@ -179,8 +180,16 @@ class AgentChecker {
     }
   }
 
-  void check_required(const Element& resource, const agent::AgentInfo& info,
-                      const Options& inherited) {
+  void check_parameters(const Element& resource, const agent::AgentInfo& info,
+                        const Options& inherited) {
+    for (const Element* entry : entries_of(resource, "instance_attributes")) {
+      for (const std::string& doubt :
+           entry->is_changed
+               ? cib_edit::doubtful_values(info, {{entry->get("name"), entry->get("value")}})
+               : Strings()) {
+        problems_.warning(entry->line, doubt);
+      }
+    }
     const auto missing_in = [&](const Element& each) {
       return cib_edit::missing_parameters(
           info, with_parameters_of(each, with_parameters_of(definition_of(each), inherited)));
@@ -230,7 +239,7 @@ class AgentChecker {
     check_names(resource, "instance_attributes", "parameter", parameters);
     check_names(resource, "operations", "operation", actions);
     if (resource.is("primitive")) {
-      check_required(resource, *info, inherited);
+      check_parameters(resource, *info, inherited);
     }
   }
 

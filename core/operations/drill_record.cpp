@@ -123,6 +123,19 @@ Result<CibChange> end_fault(const cib::Document& cib, const model::ClusterState&
                                   /*strict=*/true);
 }
 
+Result<CibChange> clear_failed_probes(const cib::Document& cib, const model::ClusterState& state,
+                                      const std::string& node) {
+  const bool has_any =
+      std::ranges::any_of(state.failed_operations, [&](const model::FailedOperation& failed) {
+        return failed.node == state.find_node(node) && failed.task == "monitor" &&
+               failed.interval == Duration{0};
+      });
+  return has_any ? cib_edit::forget_history(
+                       cib, {.node = node, .operation = "monitor", .interval = Duration{0}},
+                       cib_edit::Forget::failures)
+                 : CibChange{};
+}
+
 Result<CibChange> fail_back(const cib::Document& cib, const forecast::Providers& before,
                             LocalTime now) {
   const auto state = scheduler::read_cluster_state(cib.root(), now);

@@ -36,6 +36,12 @@ Result<cib_edit::CibChange> begin_drill(const cib::Document& cib, const DrillTar
 Result<cib_edit::CibChange> end_fault(const cib::Document& cib, const model::ClusterState& state,
                                       const DrillTarget& target);
 
+/// Clears the failed probes of a fenced node. Some agents report in this way that their service was
+/// not shut down cleanly, which the drill has caused.
+Result<cib_edit::CibChange> clear_failed_probes(const cib::Document& cib,
+                                                const model::ClusterState& state,
+                                                const std::string& node);
+
 /// Temporary constraints that return the services to the nodes in `before`. The change is empty if
 /// nothing has moved, or if a simulation shows that a service would stop or move away again.
 Result<cib_edit::CibChange> fail_back(const cib::Document& cib, const forecast::Providers& before,

@@ -207,7 +207,14 @@ Status end_fault_and_await_node(const Invocation& invocation, ClusterWatch& watc
     const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
     return state ? operations::end_fault(at.cib, *state, target) : state.error();
   });
-  return !ended ? ended : idle ? await_rejoin(watch, target.node, way) : idle;
+  Status back = !ended ? ended : idle ? await_rejoin(watch, target.node, way) : idle;
+  if (!back || target.fault != Fault::fence) {
+    return back;
+  }
+  return apply_edits(invocation, [&](const Snapshot& at) {
+    const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
+    return state ? operations::clear_failed_probes(at.cib, *state, target.node) : state.error();
+  });
 }
 
 /// Returns the services to their nodes in `before`, if it has any, and removes the drill's record.

@@ -22,7 +22,9 @@ bool OwnAttributes::set(const model::AttributeUpdate& update, TimePoint now) {
 
 void OwnAttributes::adopt(const std::string& name, const std::optional<std::string>& value,
                           bool is_private) {
-  if (!value) {
+  // A cleanup removes these from the CIB only, so a kept value would return with the next join.
+  const bool counts_failures = name.starts_with("fail-count-") || name.starts_with("last-failure-");
+  if (!value || counts_failures) {
     all_.erase(name);
   } else if (all_.contains(name) || all_.size() < kMost) {
     all_[name] = {value, std::nullopt, is_private};

@@ -21,7 +21,7 @@ NODES = ("node1", "node2")
 CLIENT = "client1"
 ACKNOWLEDGED = "/root/acknowledged"
 CHECK = "mainstay status --check"
-PATIENCE = 180  # seconds
+PATIENCE = 120  # seconds
 # A new attempt begins every 0.1 s, so one that hangs does not prolong the measured downtime.
 WRITER = f"""#!/bin/bash
 for ((n = 1; ; n++)); do
@@ -77,18 +77,14 @@ class Service:
         return re.search(pattern, self.admin.type_until(asked, "mainstay status resources", expect=pattern).out, re.M).group(1)
 
     def await_redundancy(self):
-        try:
-            self.admin.type_until("node1", CHECK, reject="in progress", timeout=PATIENCE)
-        except Exception:
-            self.admin.type("node1", "mainstay status --full", code=None)
-            raise
+        self.admin.type_until("node1", "mainstay status --full", expect="^Health: OK", reject="in progress", timeout=PATIENCE)
         if self.guide.replicates:
             how_to.run(self.admin.type_until, self.guide.page, "Check replication", {"the primary": self.primary()},
                        expect=self.guide.replicates, timeout=PATIENCE)
 
     def acknowledged(self):
         """The number and the time of each record."""
-        lines = self.lab.hosts[CLIENT].run(f"cat {ACKNOWLEDGED}", check=False).out.splitlines()
+        lines = self.lab.hosts[CLIENT].run(f"touch {ACKNOWLEDGED}; cat {ACKNOWLEDGED}").out.splitlines()
         return {line.split()[0]: float(line.split()[1]) for line in lines}
 
     def await_writes(self):

@@ -13,6 +13,7 @@ from harness import files, web_cluster
 
 NODES = ("node1", "node2", "node3")
 RUNNER = "node3"
+HOSTS = pytest.mark.hosts(*NODES, debs=["mainstay", "mainstay-pacemaker-compat"])
 AGENT = """#!/bin/sh
 state=/run/held-$OCF_RESOURCE_INSTANCE
 await_release() { echo "$1" >>/run/actions; while [ -e "/run/hold-$1" ]; do sleep 0.05; done; echo "end of $1" >>/run/actions; }
@@ -81,7 +82,8 @@ class Cluster:
 
     def lose_runner(self):
         self.lab.hosts[RUNNER].power_off()
-        self.admin.type_until("node1", "mainstay status --check", code=None, expect=f"{RUNNER} is offline")
+        self.admin.type_until("node1", "mainstay stonith history", expect=f"of {RUNNER} .*successful")
+        self.mainstay("stonith history cleanup")
         self.lab.bmcs.boot(RUNNER)
         self.admin.type(RUNNER, "mainstay cluster start --wait=120")
 
@@ -96,7 +98,7 @@ class Cluster:
         return len(remedies)
 
 
-@pytest.mark.hosts(*NODES)
+@HOSTS
 @pytest.mark.parametrize("name", PROCEDURES)
 def test_interruption(lab, admin, name):
     command, steps, (change, reversal) = PROCEDURES[name]
@@ -127,7 +129,7 @@ def test_interruption(lab, admin, name):
             assert cluster.configuration() == before
 
 
-@pytest.mark.hosts(*NODES)
+@HOSTS
 def test_actions_outside_the_cluster_wait_in_its_queue(lab, admin):
     cluster = Cluster(lab, admin)
     for command in ("resource debug-stop Held", "drill resource Held --yes"):
@@ -152,7 +154,7 @@ def test_actions_outside_the_cluster_wait_in_its_queue(lab, admin):
     cluster.reset()
 
 
-@pytest.mark.hosts(*NODES)
+@HOSTS
 def test_a_node_with_a_read_only_store_is_not_changed(lab, admin):
     lab.boot_all()
     web_cluster.create(admin, NODES)

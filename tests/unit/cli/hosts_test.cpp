@@ -61,9 +61,10 @@ TEST(Hosts, OneThatLeavesIsStoppedBeforeItIsForgotten) {
 
 TEST(Hosts, AreRestoredOnlyWhereNothingRuns) {
   const Strings steps = story(restore_cluster({"node1", "node2"}, {kConf}));
-  ASSERT_EQ(steps.size(), 4U);
+  ASSERT_EQ(steps.size(), 5U);
   EXPECT_THAT(steps[0], "node1 node2: check-stopped");
-  EXPECT_EQ(steps[2], "node1 node2: write corosync.conf");
+  EXPECT_THAT(steps[1], "node1 node2: check-writable");
+  EXPECT_EQ(steps[3], "node1 node2: write corosync.conf");
 }
 
 /// Everything that procedures ask for can be done, and asked for from another host.

@@ -222,10 +222,13 @@ TEST_F(Proposals, KeepATargetRoleThatWasSetDuringAPause) {
 
 TEST_F(Proposals, NameTheRunTimeStateThatMembersLose) {
   const auto lost_with = [this](const char* resources) {
-    return propose_text(cib, formatted("resources: {{{}}}\nformat: 1", resources))->lost_state;
+    return propose_text(cib,
+                        formatted("resources: {{A: {{agent: lsb:a}}, {}}}\nformat: 1", resources))
+        ->lost_state;
   };
   apply(
-      "resources: {G: {meta: {maintenance: true}, group: {B: {agent: lsb:b}, C: {agent: lsb:c}}}}");
+      "resources: {A: {agent: lsb:a}, G: {meta: {maintenance: true}, group: {B: {agent: lsb:b}, C: "
+      "{agent: lsb:c}}}}");
   ASSERT_EQ(at("string(//*[@id='G']/meta_attributes//@name)"), "maintenance");
   EXPECT_EQ(lost_with("H: {group: {B: {agent: lsb:b}, C: {agent: lsb:c}}}"),
             Strings{"run-time state is lost: maintenance=true of G no longer applies to B, C"});

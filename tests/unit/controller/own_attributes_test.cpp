@@ -86,5 +86,15 @@ TEST(OwnAttributes, HasALimit) {
   EXPECT_TRUE(own.set({"7", "2"}, at(0)));
 }
 
+TEST(OwnFailCounts, AreNotSentAgainAfterAJoin) {
+  OwnAttributes own;
+  own.adopt("fail-count-Web#asyncmon_0", "1", false);
+  own.adopt("rack", "1", false);
+  own.forget_told();
+  const auto sent = own.due(TimePoint{}, [](const std::string& /*name*/) { return std::nullopt; });
+  ASSERT_EQ(sent.size(), 1U);
+  EXPECT_EQ(sent[0].name, "rack");
+}
+
 }  // namespace
 }  // namespace mainstay

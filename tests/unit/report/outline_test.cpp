@@ -49,7 +49,7 @@ TEST(PlanOutline, BeginsWithASummaryAndListsOutagesFirst) {
             "Interruptions:\n"
             "  Group Site (VIP, FS and Web) would be moved (node1 -> node2), because node1 is in "
             "standby.\n"
-            "Other actions:\n"
+            "Reduced redundancy:\n"
             "  Ping:0 would be stopped (node1), because node1 is in standby and no other node is "
             "eligible.\n");
 }

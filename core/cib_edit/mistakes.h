@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Remedies for common mistakes in the names and values of options.
+#pragma once
+
+#include <string>
+
+#include "core/agent/agent_info.h"
+#include "core/cib_edit/words.h"
+
+namespace mainstay::cib_edit {
+
+/// The known name that the user most likely meant: a near one, or the shortest that begins or ends
+/// with `typed` as a word. Empty if there is none.
+std::string likely_name(const std::string& typed, const Strings& known);
+
+/// "invalid WHAT 'x'. Did you mean 'y'?", or else pcs's message with all known names.
+std::string unknown_option_text(const std::string& what, const std::string& name,
+                                const Strings& known);
+
+/// For a name that is not a parameter of the agent: where it belongs, or the parameter that was
+/// meant. Empty if there is no suggestion.
+std::string parameter_remedy(const std::string& name, const std::string& value,
+                             const Strings& parameters);
+
+/// Joins errors that --force overrides. An error with a remedy does not recommend --force.
+std::string overridable_errors(const Strings& errors);
+
+/// A warning for each value that the agent's metadata does not list.
+Strings doubtful_values(const agent::AgentInfo& metadata, const Options& parameters);
+/// A warning for each meta attribute that is a parameter of the agent.
+Strings misplaced_parameters(const agent::AgentInfo& metadata, const Options& meta);
+
+}  // namespace mainstay::cib_edit
