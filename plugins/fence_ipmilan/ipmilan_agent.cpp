@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith:fence_ipmilan. The script serves every parameter that is not listed here.
+#include <unistd.h>
+
 #include <array>
 
 #include "core/base/format.h"
@@ -42,6 +44,12 @@ constexpr agent::Description kDescription{
 };
 
 class IpmilanAgent final : public power::PowerAgent {
+  /// Debian does not install ipmitool with the script.
+  bool can_run_script(const ActionContext& context) const override {
+    return context.has_script() &&
+           (::access("/usr/bin/ipmitool", X_OK) == 0 || !context.script_contains("ipmitool_path"));
+  }
+
   Status check(const ActionContext& context) const override {
     const std::string level = lower_case(context.parameter("privlvl"));
     const std::string method = lower_case(context.parameter("method"));

@@ -41,13 +41,6 @@ bool is_trimmed_by_script(std::string_view value) {
          (value.size() > 1 && value.starts_with('"') && value.ends_with('"'));
 }
 
-/// The script may succeed where the plugin cannot. Without it, a transient error stays one.
-ActionResult result_of(const ActionContext& context, const Error& error) {
-  return context.has_script() || error.code == make_error_code(Errc::unsupported)
-             ? ActionResult::decline(error.context)
-             : ActionResult::failed(error.context);
-}
-
 /// No device announces a change of the power state, so the callers poll.
 void pause(Clock::duration length, Clock::time_point deadline) {
   std::this_thread::sleep_until(std::min(Clock::now() + length, deadline));
@@ -89,6 +82,13 @@ ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power
 
 }  // namespace
 
+/// The script may succeed where the plugin cannot. Without it, a transient error stays one.
+ActionResult PowerAgent::result_of(const ActionContext& context, const Error& error) const {
+  return can_run_script(context) || error.code == make_error_code(Errc::unsupported)
+             ? ActionResult::decline(error.context)
+             : ActionResult::failed(error.context);
+}
+
 Status PowerAgent::check_values(const ActionContext& context) const {
   if (!seconds_of(context, "power_wait") || !seconds_of(context, "power_timeout")) {
     return fail(Errc::unsupported, "power_wait or power_timeout is not a whole number");
@@ -115,7 +115,8 @@ Result<PowerAgent::Session> PowerAgent::open(const ActionContext& context) {
     return supported.error();
   }
   const auto end = context.deadline() - kMargin;
-  const auto deadline = context.has_script() ? std::min(Clock::now() + kConnectTimeout, end) : end;
+  const auto deadline =
+      can_run_script(context) ? std::min(Clock::now() + kConnectTimeout, end) : end;
   while (true) {
     const auto begin = Clock::now();
     Result<std::unique_ptr<PowerSwitch>> device = connect(context, deadline);

@@ -50,6 +50,10 @@ class PowerAgent : public agent::ResourceAgent {
  protected:
   /// Errc::unsupported if the values of the parameters require the script.
   virtual Status check(const agent::ActionContext& /*context*/) const { return Done{}; }
+  /// Whether the script and the programs that it requires are installed.
+  virtual bool can_run_script(const agent::ActionContext& context) const {
+    return context.has_script();
+  }
   /// After an error the script runs the action: it may support what the plugin does not.
   virtual Result<std::unique_ptr<PowerSwitch>> connect(const agent::ActionContext& context,
                                                        Clock::time_point deadline) = 0;
@@ -59,6 +63,7 @@ class PowerAgent : public agent::ResourceAgent {
     std::unique_ptr<PowerSwitch> device;
     Power state;
   };
+  agent::ActionResult result_of(const agent::ActionContext& context, const Error& error) const;
   Status check_values(const agent::ActionContext& context) const;
   Result<Session> open(const agent::ActionContext& context);
   agent::ActionResult switch_to(Power wanted, const agent::ActionContext& context);

@@ -32,17 +32,18 @@ def create_cluster(lab, admin, nodes):
     admin.type("node1", WAIT)
 
 
-def test_fencing_without_the_scripts(lab, admin):
+@pytest.mark.parametrize("missing", ["/usr/sbin/fence_*", "/usr/bin/ipmitool"], ids=["scripts", "ipmitool"])
+def test_fencing_without_the_scripts(lab, admin, missing):
     lab.boot_all()
     for node in lab.hosts:
-        admin.type(node, "rm /usr/sbin/fence_*")
+        admin.type(node, f"rm {missing}")
     create_cluster(lab, admin, NODES[:2])
     admin.type("node1", "mainstay check", reject="error:")
     admin.chapter("The BMC is silent for 10 s")
     admin.type("node1", "mainstay resource update ipmi-node2 op monitor interval=2s timeout=6s")
     bmc = lab.bmcs.pid("node2")
     os.kill(bmc, signal.SIGSTOP)
-    admin.type_until("node1", "mainstay status", expect="ipmi-node2.*monitor on node1", reject="not configured")
+    admin.type_until("node1", "mainstay status", expect="ipmi-node2.*monitor on node1", reject="not configured|Ipmitool")
     os.kill(bmc, signal.SIGCONT)
     admin.type("node1", WAIT)
     admin.type("node1", "mainstay status", expect=r"ipmi-node2\s.*Started node1", reject="not configured|not installed")
