@@ -41,7 +41,9 @@ class Manual(unittest.TestCase):
     def test_options(self):
         for name, program in (("mainstay.8", MAINSTAY), ("mainstayd.8", MAINSTAYD)):
             with self.subTest(page=name):
-                told = set(re.findall(r"--[\w-]+|-f", " ".join(re.findall(r"^  (-[\w-]+(?:, ?-[\w-]+)*)", help_of(program), re.M))))
+                # Newer versions of CLI11 indent an option that has no short form further.
+                listed = re.findall(r"^(?: {2}| {10})(-[\w-]+(?:, *-[\w-]+)*)", help_of(program), re.M)
+                told = set(re.findall(r"--[\w-]+|-f", " ".join(listed)))
                 described = " ".join(terms(section(page(name), "OPTIONS")))
                 self.assertEqual(told, set(re.findall(r"(?<![\w-])(--[\w-]+|-f)", described)))
 

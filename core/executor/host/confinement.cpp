@@ -27,7 +27,9 @@ void limit_process() {
 }
 
 Status keep_capabilities(const std::string& names) {
-  ::capng_get_caps_process();
+  if (::capng_get_caps_process() != 0) {
+    return fail(Errc::permission_denied, "cannot read the capabilities of the agent host");
+  }
   std::vector<unsigned> kept;
   std::istringstream words(names);
   for (std::string word; words >> word;) {

@@ -66,10 +66,14 @@ def test_take_over(lab, admin):
 
 def switch_to_pacemaker(lab, admin, started):
     """Follows the manual's rollback. `started`: patterns for the resources in the output of crm_mon."""
-    maintenance, *check = typed_lines(GUIDE, "Check the configuration with Pacemaker")
+    maintenance, save, verify = typed_lines(GUIDE, "Check the configuration with Pacemaker")
     *replace, start, end_maintenance = typed_lines(GUIDE, "Switch to Pacemaker")
     admin.type("node1", maintenance)
-    for commands in (check, replace, [start]):
+    for node in lab.hosts:
+        admin.type(node, save)
+        answer = admin.type(node, f"{verify} 2>&1", code=None, reject="error|invalid")
+        admin.claim(answer.code == 0 or "may need attention" in answer.out, "crm_verify has at most warnings")
+    for commands in (replace, [start]):
         for node, command in itertools.product(lab.hosts, commands):
             admin.type(node, command)
     admin.type_until("node1", "crm_mon -1", expect=(r"Online: \[ node1 node2 \]", *started), timeout=180)

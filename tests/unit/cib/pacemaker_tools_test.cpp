@@ -122,8 +122,12 @@ class PacemakerTools : public testing::Test {
 };
 
 TEST_F(PacemakerTools, AcceptTheWholeDocument) {
-  const std::string output = show(story(), "crm_verify -V -x " + file_ + " && echo fine");
-  EXPECT_EQ(output, "fine\n");
+  const std::string output = show(story(), "crm_verify -V -x " + file_ + " 2>&1 && echo fine");
+  // Pacemaker 3.0.3 fails for the only name of this option that Pacemaker 2 knows.
+  const std::string old_name =
+      "warning: Support for legacy name 'stonith-enabled' for cluster option 'fencing-enabled' is "
+      "deprecated and will be removed in a future release\nConfiguration may need attention\n";
+  EXPECT_TRUE(output == "fine\n" || output == old_name) << output;
 }
 
 TEST_F(PacemakerTools, SeeWhereResourcesRun) {
