@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/forecast/elections.h"
 #include "core/forecast/prediction.h"
 #include "core/scheduler/read/reader.h"
 
@@ -68,7 +69,7 @@ Result<Forecast> settle(cib::Document& cib, const Assumptions& event, LocalTime 
       result.first_transition = std::move(next->graph);
       result.fencing_faults = std::move(next->fencing_faults);
     }
-    if (!is_active) {
+    if (!is_active && !assume_elections(cib.mutable_root(), next->state)) {
       break;
     }
   }

@@ -34,9 +34,10 @@ struct Replicated {
   bool is_running = true;
   int nodes = 2;
   int bystanders = 0;  ///< further resources, which are disabled
+  const char* agent = "ocf:pacemaker:Stateful";
 
   test::Cib cib() const {
-    const test::Element db = test::primitive("Db", "ocf:pacemaker:Stateful");
+    const test::Element db = test::primitive("Db", agent);
     test::NvPairs all_meta = meta;
     all_meta.push_back({"promotable", "true"});
     test::Element replica =
@@ -48,7 +49,10 @@ struct Replicated {
                                          .transient({{"master-Db", "10"}})});
     all.nodes = test::nodes(nodes);
     if (nodes > 1) {
-      all.status.push_back(score.empty() ? replica : replica.transient({{"master-Db", score}}));
+      if (!score.empty()) {
+        replica = replica.transient({{"master-Db", score}});
+      }
+      all.status.push_back(replica);
     }
     for (int i = 0; i < bystanders; ++i) {
       all.resources.push_back(
@@ -83,6 +87,12 @@ TEST(Health, ACloneIsDegradedWithoutAnInstanceThatMayBePromoted) {
   EXPECT_FALSE(Replicated{.score = "5"}.is_degraded());
   EXPECT_FALSE(Replicated{.score = "0"}.is_degraded());
   EXPECT_FALSE(Replicated{.constraints = {promotion_on_node2("10")}}.is_degraded());
+}
+
+TEST(Health, AReplicaRequiresNoScoreIfItsAgentElectsOnDemand) {
+  const char* const agent = "ocf:heartbeat:mariadb";
+  EXPECT_FALSE(Replicated{.agent = agent}.is_degraded());
+  EXPECT_TRUE((Replicated{.is_running = false, .agent = agent}.is_degraded()));
 }
 
 TEST(Health, ACloneIsDegradedWithoutAnInstance) {
