@@ -131,9 +131,9 @@ std::string colocation_line(const pugi::xml_node& colocation, bool full) {
   std::string line = formatted("  {} with {} (score:{})", colocation.attribute("rsc").value(),
                                colocation.attribute("with-rsc").value(),
                                colocation.attribute("score").as_string("INFINITY"));
-  for (const char* role : {"rsc-role", "with-rsc-role"}) {
-    if (colocation.attribute(role)) {
-      line += formatted(" ({}:{})", role, colocation.attribute(role).value());
+  for (const char* option : {"influence", "node-attribute", "rsc-role", "with-rsc-role"}) {
+    if (colocation.attribute(option)) {
+      line += formatted(" ({}:{})", option, colocation.attribute(option).value());
     }
   }
   return line + id_suffix(colocation, full) + "\n";

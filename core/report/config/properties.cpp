@@ -58,12 +58,17 @@ std::string description(const cib::Option& option) {
 std::string property_text(const cib::Document& cib, const Strings& names, DefaultValues defaults,
                           const Options& facts) {
   Options shown = defaults == DefaultValues::alone ? Options() : facts;
-  for (const pugi::xml_node group :
-       cib_edit::section(cib, "crm_config").children("cluster_property_set")) {
-    for (const pugi::xml_node pair : defaults == DefaultValues::alone
-                                         ? pugi::xml_node().children("nvpair")
-                                         : group.children("nvpair")) {
-      shown.emplace(pair.attribute("name").value(), pair.attribute("value").value());
+  const pugi::xml_node configured =
+      defaults == DefaultValues::alone ? pugi::xml_node() : cib_edit::section(cib, "crm_config");
+  // A value with a rule applies only sometimes, so it is shown only if there is no other.
+  for (const bool has_rule : {false, true}) {
+    for (const pugi::xml_node group : configured.children("cluster_property_set")) {
+      if (group.child("rule").empty() == has_rule) {
+        continue;
+      }
+      for (const pugi::xml_node pair : group.children("nvpair")) {
+        shown.emplace(pair.attribute("name").value(), pair.attribute("value").value());
+      }
     }
   }
   for (const cib::Option& option : cib::options_of(cib::OptionOwner::cluster)) {

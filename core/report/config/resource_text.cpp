@@ -26,10 +26,15 @@ std::string set_text(const pugi::xml_node& owner, const char* tag, const std::st
                      const std::string& indent) {
   std::string text;
   for (const pugi::xml_node set : owner.children(tag)) {
-    text += formatted("{}{}: {}\n", indent, heading, set.attribute("id").value());
+    const std::string score = set.attribute("score").value();
+    text += formatted("{}{}: {}{}\n", indent, heading, set.attribute("id").value(),
+                      score.empty() ? "" : " score=" + score);
     for (const pugi::xml_node pair : set.children("nvpair")) {
       text += formatted("{}  {}={}\n", indent, pair.attribute("name").value(),
                         pair.attribute("value").value());
+    }
+    for (const pugi::xml_node rule : set.children("rule")) {
+      text += rule_lines(rule, indent + "  ", {});
     }
   }
   return text;
@@ -130,6 +135,10 @@ std::string element_text(const pugi::xml_node& element, const WatchingNodes& wat
   const std::string_view kind = element.name();
   const std::string id = element.attribute("id").value();
   const std::string inner = indent + "  ";
+  const std::string description =
+      element.attribute("description")
+          ? formatted("{}Description: {}\n", inner, element.attribute("description").value())
+          : "";
   if (kind == "primitive") {
     std::string line =
         formatted("{}Resource: {} (class={}", indent, id, element.attribute("class").value());
@@ -137,14 +146,14 @@ std::string element_text(const pugi::xml_node& element, const WatchingNodes& wat
       line += formatted(" provider={}", element.attribute("provider").value());
     }
     line += formatted(" type={})\n", element.attribute("type").value());
-    return line + set_text(element, "instance_attributes", "Attributes", inner) +
+    return line + description + set_text(element, "instance_attributes", "Attributes", inner) +
            set_text(element, "meta_attributes", "Meta Attributes", inner) +
            set_text(element, "utilization", "Utilization", inner) +
            operations_text(element, inner) + monitoring_text(element, watching, inner);
   }
   const char* label = kind == "group" ? "Group" : kind == "bundle" ? "Bundle" : "Clone";
   std::string text = formatted("{}{}: {}\n", indent, label, id);
-  text += containers_text(element, inner);
+  text += description + containers_text(element, inner);
   text += set_text(element, "instance_attributes", "Attributes", inner);
   text += set_text(element, "meta_attributes", "Meta Attributes", inner);
   for (const pugi::xml_node child : element.children()) {
