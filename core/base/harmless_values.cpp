@@ -5,6 +5,7 @@
 #include <array>
 #include <string>
 
+#include "core/base/format.h"
 #include "core/base/secrets.h"
 #include "core/base/words.h"
 

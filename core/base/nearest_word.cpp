@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.h"
+
 namespace mainstay {
 namespace {
 
@@ -40,7 +42,7 @@ std::string nearest_word(const std::string& typed, const std::vector<std::string
     return nearest;
   }
   for (const std::string& word : known) {
-    const std::size_t far = distance(typed, word);
+    const std::size_t far = distance(lower_case(typed), lower_case(word));
     if (far < least && far <= std::max<std::size_t>(1, word.size() / 3)) {
       least = far;
       nearest = word;

@@ -107,7 +107,8 @@ Result<CibChange> add_to_group(const cib::Document& cib, const std::string& grou
     return fail(Errc::already_exists, "'" + group + "' already exists");
   }
   if (existing && !is_group(existing)) {
-    return fail(Errc::invalid_input, "'" + group + "' is not a group");
+    return fail(Errc::invalid_input,
+                "'" + group + "' is not a group. Name the group first, and then its members");
   }
   const auto in_front_of = place_among(existing, group, ids, before, after);
   if (!in_front_of) {

@@ -167,6 +167,10 @@ Result<CibChange> add_location(const cib::Document& cib, const Strings& args, bo
       return fits.error();
     }
     if (const Status known = check_node(cib, node, force); !known) {
+      if (node == "score" || check_score(node)) {
+        return fail(Errc::not_found,
+                    no_such_node(node).context + ". Write the score as NODE=SCORE");
+      }
       return known.error();
     }
     if (args[1] == "avoids" && score[0] == '-') {

@@ -61,7 +61,7 @@ std::string doubt_about_value(const agent::ParameterInfo& parameter, const std::
 std::string likely_name(const std::string& typed, const Strings& known) {
   const auto same = std::ranges::find(known, without_separators(typed), without_separators);
   std::string meant = same != known.end() ? *same : nearest_word(typed, known);
-  if (!meant.empty() || typed.size() < 4) {
+  if (!meant.empty() || typed.size() < 3) {
     return meant;
   }
   for (const std::string& name : known) {
@@ -95,7 +95,17 @@ std::string parameter_remedy(const std::string& name, const std::string& value,
   if (const std::string meant = likely_name(name, parameters); !meant.empty()) {
     return formatted("{}'{}'?", kSuggestion, meant);
   }
-  const std::string meta = likely_name(name, option_names(cib::OptionOwner::resource));
+  const auto resembles = [&](const std::string& known) {
+    return std::min(known.size(), name.size()) > 1 &&
+           (known.starts_with(name) || name.starts_with(known));
+  };
+  if (const auto meant = std::ranges::find_if(parameters, resembles); meant != parameters.end()) {
+    return formatted("{}'{}'?", kSuggestion, *meant);
+  }
+  Strings usual = option_names(cib::OptionOwner::resource);
+  // These would turn the resource into a guest node.
+  std::erase_if(usual, [](const std::string& each) { return each.starts_with("remote-"); });
+  const std::string meta = likely_name(name, usual);
   return meta.empty() ? ""
                       : formatted("{}the meta attribute? Write 'meta {}=VALUE'", kSuggestion, meta);
 }

@@ -37,7 +37,11 @@ std::string doubt_about(cib::OptionOwner owner, const std::string& name, const s
   const cib::Option* const option = cib::find_option(owner, name);
   if (option == nullptr) {
     const std::string meant = likely_name(name, option_names(owner));
-    return meant.empty() ? "" : formatted("unknown option '{}'. Did you mean '{}'?", name, meant);
+    return meant.empty()
+               ? ""
+               : formatted(
+                     "unknown option '{}' is stored, but mainstay ignores it. Did you mean '{}'?",
+                     name, meant);
   }
   if (name == model::kHealthCheckMeta && !model::parse_health_check(value)) {
     return formatted("'{}' is not a valid {} value, so the resource cannot start. Use {}", value,

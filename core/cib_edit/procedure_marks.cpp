@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/base/format.h"
+
 namespace mainstay::cib_edit {
 
 std::string PauseState::procedure() const {

@@ -235,9 +235,13 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
 }
 
 PauseState pause_state_of(const pugi::xml_node& resource) {
-  const pugi::xml_node set = resource.child("meta_attributes");
-  return {find_nvpair(set, "target-role").attribute("value").value(),
-          find_nvpair(set, kPauseMark).attribute("value").value()};
+  const auto in_first_set = [&](const char* name) {
+    return resource.child("meta_attributes")
+        .find_child_by_attribute("nvpair", "name", name)
+        .attribute("value")
+        .value();
+  };
+  return {in_first_set("target-role"), in_first_set(kPauseMark)};
 }
 
 Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,

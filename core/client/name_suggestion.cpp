@@ -36,19 +36,35 @@ Strings missing_names(const Error& error, const Strings& args) {
   return missing;
 }
 
-std::string name_suggestion(const Strings& missing, const cib::Document& cib) {
+std::string name_suggestion(const Strings& missing, const cib::Document& cib,
+                            std::string_view command) {
   const Strings nodes = cib_edit::node_names(cib);
   Strings known = nodes;
   add_resource_ids(known, cib_edit::section(cib, "resources"));
   for (const std::string& word : missing) {
+    if (word.find(',') != std::string::npos) {
+      return "Separate the names with blanks instead of commas";
+    }
+    if (std::ranges::count(nodes, word) > 0 && command.starts_with("constraint")) {
+      return formatted(
+          "'{0}' is a node. To place a resource, run: mainstay constraint location ID "
+          "prefers|avoids {0}",
+          word);
+    }
     if (std::ranges::count(nodes, word) > 0) {
       return formatted(
           "'{0}' is a node. To keep a resource off it, run: mainstay resource ban ID {0}", word);
     }
     if (const pugi::xml_node resource = cib_edit::find_resource(cib, word)) {
-      return formatted(
-          "'{0}' is a {1} resource. To list its constraints, run: mainstay constraint ref {0}",
-          word, resource.name());
+      std::string kind = formatted("'{}' is a {} resource", word, resource.name());
+      if (command.starts_with("constraint")) {
+        return formatted("{}. To list its constraints, run: mainstay constraint ref {}", kind,
+                         word);
+      }
+      if (command.starts_with("node") || command.starts_with("cluster")) {
+        return formatted("{}. To stop it, run: mainstay resource disable {}", kind, word);
+      }
+      return kind;
     }
     if (const std::string nearest = nearest_word(word, known); !nearest.empty()) {
       return "Did you mean '" + nearest + "'?";

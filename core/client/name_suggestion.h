@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/base/result.h"
+#include "core/base/words.h"
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
@@ -14,7 +15,9 @@ namespace mainstay::cli {
 Strings missing_names(const Error& error, const Strings& args);
 
 /// "Did you mean 'Web'?" for the first of `missing` that resembles a resource or node of `cib`.
-/// For the name of another kind of object, it names that kind. Empty if there is no suggestion.
-std::string name_suggestion(const Strings& missing, const cib::Document& cib);
+/// For the name of another kind of object, it names that kind, and what the user of `command` may
+/// have meant. Empty if there is no suggestion.
+std::string name_suggestion(const Strings& missing, const cib::Document& cib,
+                            std::string_view command);
 
 }  // namespace mainstay::cli

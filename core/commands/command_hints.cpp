@@ -35,6 +35,8 @@ constexpr auto kHints = std::to_array<Hint>({
     {"resource", "set,edit,modify,change,param", "change a resource",
      "resource update ID NAME=VALUE"},
     {"resource", "unban,unmove,unmigrate", "remove a ban or a move", "resource clear ID"},
+    {"resource", "remove-group,add-group,groups", "change a group",
+     "resource group add|remove GROUP ID…"},
     {"resource", "reset,clean", "clear the failures of a resource", "resource cleanup ID"},
     {"resource", "maintenance,pause,freeze", "leave a resource alone",
      "resource meta ID maintenance=true"},

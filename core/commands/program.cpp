@@ -209,13 +209,13 @@ int run(const Choice& choice) {
 }
 
 /// The suggestion is a line of its own, so that the error keeps the wording of pcs.
-void suggest_name(const Invocation& invocation) {
+void suggest_name(const Invocation& invocation, const std::string& command) {
   const Strings missing = missing_names(last_printed_error(), invocation.args);
   if (missing.empty()) {
     return;
   }
   if (const auto snapshot = invocation.cib().load()) {
-    if (const std::string line = name_suggestion(missing, snapshot->cib); !line.empty()) {
+    if (const std::string line = name_suggestion(missing, snapshot->cib, command); !line.empty()) {
       print_notice(line);
     }
   }
@@ -300,7 +300,7 @@ int run_command_line(int argc, char** argv) {
   const int exit_code = run(choice);
   update_pcsd_files(choice);
   if (exit_code == kFailed) {
-    suggest_name(choice.invocation);
+    suggest_name(choice.invocation, choice.path);
   }
   return exit_code;
 }

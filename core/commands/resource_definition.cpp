@@ -12,6 +12,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/clones.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/resources.h"
 #include "core/client/invocation.h"
 #include "core/commands/groups.h"
@@ -35,7 +36,7 @@ Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
   }
   if (!invocation.force) {
     Error error = info.error();
-    error.context += ", use --force to override";
+    error.context = cib_edit::overridable_errors({error.context});
     return error;
   }
   print_warning(info.error().context);

@@ -368,7 +368,10 @@ void ClusterRole::on_request(std::uint64_t id, ipc::Request&& request, const Pee
     if (peer.remote_node.empty()) {
       node_.holds().add(id, *hold, peer);
     } else {
-      answer(id, {.error = fail(Errc::unsupported, "a remote node cannot relay this request")});
+      answer(id,
+             {.error = fail(
+                  Errc::unsupported,
+                  "a remote node cannot relay this request. Run the command on a cluster node")});
     }
   } else if (std::holds_alternative<ipc::QueryCounters>(request)) {
     answer(id, {.detail = counters_.text()});

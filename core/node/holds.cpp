@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "core/base/format.h"
 #include "core/base/words.h"
 
 namespace mainstay::node {
@@ -10,8 +11,11 @@ namespace mainstay::node {
 void Holds::add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer) {
   const bool is_turn = hold.kind == ipc::Hold::Kind::resource;
   if (is_turn && peer.user.name != "root") {
-    clients_.answer(id, {.error = fail(Errc::permission_denied,
-                                       "permission denied: only root can run an agent's action")});
+    clients_.answer(
+        id,
+        {.error = fail(
+             Errc::permission_denied,
+             "permission denied: only root can run an agent's action. Run the command as root")});
   } else if ((is_turn ? turns_.size() : procedures_.size()) >= kMaxOfEachKind) {
     clients_.answer(id,
                     {.error = fail(Errc::limit_exceeded,

@@ -60,6 +60,11 @@ std::set<std::string> quorum_critical_nodes(model::View view) {
   return needed;
 }
 
+std::string activity_in(const Result<Observation>& observed) {
+  return observed ? forecast::short_list(observed->snapshot.cluster->in_flight)
+                  : observed.error().context;
+}
+
 }  // namespace
 
 bool Observation::is_online(const std::string& node) const {
@@ -145,9 +150,7 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
       return Error{std::make_error_code(std::errc::interrupted), "interrupted"};
     }
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(monotonic_now() - begin);
-    const std::string activity = current
-                                     ? forecast::short_list(current->snapshot.cluster->in_flight)
-                                     : current.error().context;
+    const std::string activity = activity_in(current);
     if (waited >= timeout_) {
       return fail(Errc::timed_out,
                   formatted("timed out after {} s while waiting for {}{}. Check 'mainstay status'",

@@ -2,6 +2,7 @@
 #include "core/report/status/advice.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <set>
@@ -276,14 +277,14 @@ Advice degradation_advice(const StatusView& view, const Strings& ids, const std:
 
 /// One entry for each reason.
 void add_degradations(const StatusView& view, std::vector<Advice>& all) {
-  std::map<std::string, Strings> by_reason;
+  // In this order, a clone precedes the resources that depend on it.
+  std::map<std::string, Strings, std::greater<>> by_reason;
   for (const std::string& id : forecast::services_in(view.health, forecast::Condition::degraded)) {
     by_reason[forecast::degradation_text(view.health.at(id))].push_back(id);
   }
-  // In this order, a clone precedes the resources that depend on it.
-  for (auto each = by_reason.rbegin(); each != by_reason.rend(); ++each) {
-    all.push_back(degradation_advice(view, each->second, each->first));
-    all.back().resource = each->second.front();
+  for (const auto& [reason, ids] : by_reason) {
+    all.push_back(degradation_advice(view, ids, reason));
+    all.back().resource = ids.front();
   }
 }
 

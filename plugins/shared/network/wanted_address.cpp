@@ -15,7 +15,10 @@ RouteRule route_rule_of(const agent::ActionContext& context) {
 
 std::optional<ActionResult> check_address(const WantedAddress& wanted) {
   if (!wanted.ip || (wanted.is_ipv4() && wanted.ip->bytes()[0] == 0)) {
-    return ActionResult::misconfigured("IP address [" + wanted.ip_text + "] not valid.");
+    const bool has_prefix = wanted.ip_text.find('/') != std::string::npos;
+    return ActionResult::misconfigured(
+        "IP address [" + wanted.ip_text + "] not valid." +
+        (has_prefix ? " Put the prefix length in cidr_netmask." : ""));
   }
   if (wanted.nic.empty() && wanted.ip->is_link_local()) {
     return ActionResult::misconfigured("'nic' parameter is mandatory for a link local address [" +

@@ -328,7 +328,9 @@ TEST(Formats, Requests) {
             ipc::ChangeAttribute{"node1", {"name", "value", Duration{1}, true}}, ipc::AwaitIdle{},
             ipc::AwaitChange{"seen"}, ipc::FenceNode{"node2", "on", ""},
             ipc::FenceNode{"node2", "off", "client", {Duration{1}, Duration{2}, true}, true},
-            ipc::ConfirmFenced{"node2", "client"}, ipc::ForgetFencings{"node2"}})) {
+            ipc::ConfirmFenced{"node2", "client"}, ipc::ForgetFencings{"node2"},
+            ipc::Hold{ipc::Hold::Kind::resource, "Web", Duration{1}},
+            ipc::Hold{ipc::Hold::Kind::procedure, "drill"}})) {
     recording.add(ipc::encode(request, "command"));
   }
   recording.compare_with("requests");

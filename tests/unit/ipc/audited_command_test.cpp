@@ -7,8 +7,9 @@ namespace mainstay::ipc {
 namespace {
 
 TEST(AuditedCommand, ShowsTheArgumentsAsTyped) {
-  EXPECT_EQ(audited_command({"/usr/bin/pcs", "resource", "update", "A", "note=a b", "passwd=x"}),
-            "pcs resource update A 'note=a b' passwd=******");
+  EXPECT_EQ(audited_command(
+                {"/usr/bin/pcs", "resource", "update", "A", "label=a b", "other=c", "passwd=x"}),
+            "pcs resource update A 'label=a b' other=****** passwd=******");
   EXPECT_EQ(audited_command({"mainstay", "--once=1", "--if-plan=2", "node", "standby"}),
             "mainstay node standby");
 }
