@@ -9,6 +9,8 @@ add_test(NAME component_membership
     $<TARGET_FILE:mainstay-quorum> $<TARGET_FILE:mainstay-corosync>)
 set_tests_properties(component_membership PROPERTIES LABELS component TIMEOUT 600 COST 110 SKIP_RETURN_CODE 77)
 
+mainstay_test(night_masking LABEL night TIMEOUT 900 SOURCES masking_test.cpp DEPENDS mainstay_ocf_compat)
+
 # Real agent hosts with good, bad and shell agents.
 mainstay_test(component_agents LABEL component TIMEOUT 400 COST 40
   SOURCES bad_plugin_test.cpp confinement_test.cpp fence_device_test.cpp init_script_test.cpp installed_agents_test.cpp native_agent_test.cpp shell_agent_test.cpp started_test.cpp watch_test.cpp

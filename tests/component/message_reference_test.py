@@ -55,11 +55,13 @@ REMEDY = re.compile(r"\. (?!The |It |This |An? )[A-Z]|[,;] (use|try|see|please|y
 # The functions that compose warnings. A new function that adds to `notices`, `blocked` or a Verdict must be listed here.
 WARNING_SOURCES = {
     "report/status/advice.cpp": (),
+    "report/status/procedure_advice.cpp": (),
+    "forecast/health.cpp": ("degradation_text",),
     "report/config/verify.cpp": (),
     "forecast/fencing_faults.cpp": ("unfenceable_nodes", "fencing_faults"),
     "forecast/fencing_forecast.cpp": ("forecast_fencing",),
     "agent_kit/agent_verdict.cpp": ("device_errors", "devices_without_targets"),
-    "agent_kit/unit_activation.cpp": ("warnings_about_unit",),
+    "agent_kit/unit_activation.cpp": ("warnings",),
     "fencing/choice.cpp": ("why_none",),
     "controller/status.cpp": ("notices",),
     "controller/departure/departure.cpp": ("condition",),

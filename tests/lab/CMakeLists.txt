@@ -10,7 +10,7 @@ set(night_apache_parameters 0 1 2 3 bookworm trixie sid)
 set(night_el_hosts_parameters el9 el10)
 set(night_el_network_parameters el9 el10)
 set(night_fault_injection_parameters 2 3 without_fencing)
-set(night_first_month_parameters getting_started haproxy pgsql mariadb redis)
+set(night_first_month_parameters getting_started haproxy pgsql mariadb redis drbd)
 set(night_generated_parity_parameters 2 3 remote)
 set(night_partial_agents_parameters bookworm trixie sid)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
@@ -61,10 +61,10 @@ set_tests_properties(night_automation night_clients night_corosync_settings nigh
   night_first_month_haproxy night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
 
 # These are long, and they need both processor cores or depend on timing.
-set_tests_properties(night_fast_failover night_nfs night_shell_agents night_script_events night_watchdog night_power_cuts
+set_tests_properties(night_fast_failover night_switchover_benchmark night_nfs night_shell_agents night_script_events night_watchdog night_power_cuts
   night_fault_injection_2 night_fault_injection_3 night_fault_injection_without_fencing
   night_generated_parity_2 night_generated_parity_3 night_generated_parity_remote
-  night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
+  night_first_month_drbd night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
   PROPERTIES RUN_SERIAL ON TIMEOUT 7200)
 
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.

@@ -21,6 +21,7 @@ FAULTS = {
     "MainstayStatusOutdated": ("mainstay_status_stale", "", 0, 1, 2),
     "MainstayClusterUnreachable": ("up", "", 1, 0, 2),
     "MainstayNodeOffline": ("ha_cluster_pacemaker_nodes", 'node="node3",status="online"', 1, 0, 5),
+    "MainstayResourceDegraded": ("mainstay_resource_degraded", 'resource="Web"', 0, 1, 5),
     "MainstayNodeFenced": ("mainstay_fencings_total", 'result="succeeded"', 0, 1, 0),
     "MainstayResourceFailed": ("ha_cluster_pacemaker_fail_count", 'node="node1",resource="Web"', 0, 1, 0),
     "MainstayFenceDeviceDown": ("mainstay_fence_device_down", 'resource="ipmi"', 0, 1, 5),

@@ -222,6 +222,17 @@ class Changes(unittest.TestCase):
         self.assertEqual(self.do(*create, Idempotency_Key="5d0c"), first)
         self.assertNotEqual(self.do(*create)[0], 200)  # it is there already
 
+    def test_a_repetition_can_succeed_after_a_transient_error(self):
+        create = ("resource", "create", "Later", "ocf:heartbeat:Dummy")
+        gate.daemon.kill()
+        gate.daemon.wait()
+        try:
+            self.assertEqual(self.do(*create, Idempotency_Key="5d0f")[0], 503)
+        finally:
+            gate.start_daemon()
+        status, answer = self.do(*create, Idempotency_Key="5d0f")
+        self.assertEqual(status, 200, answer)
+
     def test_a_repetition_is_done_once_in_another_login(self):
         words = ("resource", "create", "Again", "ocf:heartbeat:Dummy")
         seen = {"Idempotency_Key": "5d0e", "If_Match": f'"{self.plan(*words)["version"]}"'}

@@ -18,9 +18,11 @@ class Guide:
     rejoin: str = ""      # the section that repairs a node which has lost its power while it had the address
     stores: tuple = ()    # the web servers, whose logs have the records
     prepare: str = ""     # on each node, before the page's commands
-    create: str = "true"  # on the client: creates the table
+    create: str = "true"  # creates the table; on the client, or with `requires_kernel` on the primary
     replicates: tuple = ()       # patterns in the output of "Check replication" when the replica is up to date
     has_replica: bool = True
+    replica: str = ""                   # the resource that crashes on the other node, if it is not `resource`
+    requires_kernel: bool = False       # the nodes are emulated machines
     repairs_before_start: bool = False  # `rejoin` starts the cluster itself
     is_synchronous: bool = True         # a power loss loses no acknowledged record
     may_diverge: bool = False           # the former primary may require the section "Recover from replication error 1236"
@@ -77,4 +79,16 @@ REDIS = Guide(
     kill="kill -KILL $(cat /run/redis/redis-server.pid)",
     rejoin="Rejoin a failed primary")
 
-GUIDES = (GETTING_STARTED, HAPROXY, POSTGRESQL, MARIADB, REDIS)
+DRBD = Guide(
+    name="drbd", page="storage", packages=(), set_up=("Set up DRBD",), resource="Web", replica="Data", address="VIP", requires_kernel=True,
+    prepare="""a2enmod -q cgid && cat >/usr/lib/cgi-bin/record <<'EOF' && chmod +x /usr/lib/cgi-bin/record
+#!/bin/sh
+echo "$QUERY_STRING" | dd of=/var/www/html/records oflag=append conv=notrunc,fsync status=none && printf 'Status: 204\\n\\n'
+EOF""",
+    create="install -o www-data /dev/null /var/www/html/records && sync",
+    replicates=(r"^UpToDate/UpToDate$",),
+    write="curl --silent --fail --max-time 5 http://192.168.56.10/cgi-bin/record?$n",
+    read="curl --silent --fail --max-time 60 http://192.168.56.10/records",
+    kill="pkill -KILL -x apache2 || drbdadm down web")
+
+GUIDES = (GETTING_STARTED, HAPROXY, POSTGRESQL, MARIADB, REDIS, DRBD)

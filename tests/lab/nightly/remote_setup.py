@@ -9,7 +9,7 @@ import pytest
 from harness.manual import typed_lines
 from harness.remote_cluster import DEBS, FAR, KEY, SECRET, RemoteCluster
 from harness.running import built_package
-from scenarios.upgrade import PREVIOUS_RELEASE, released_debs
+from scenarios.upgrade import released_debs
 
 pytestmark = pytest.mark.hosts("node1", "node2", FAR, debs=DEBS)
 SET_UP_LATER = {"expect": f"Warning: .*cluster authkey remote {FAR}", "reject": "Error"}
@@ -144,7 +144,7 @@ def test_only_own_keys_are_deleted(cluster):
 class TestRollingUpgrade:
     @pytest.fixture
     def debs(self, pytestconfig):
-        return released_debs(f"{pytestconfig.option.released}/{PREVIOUS_RELEASE}")
+        return released_debs(f"{pytestconfig.option.released}/0.2.0")  # the last release without remote nodes
 
     def test_member_of_the_previous_release(self, lab, cluster, package):
         def upgrade(host, *more):

@@ -33,7 +33,7 @@ class Stack:
 
 
 STACKS = {
-    "drbd": Stack(("DRBD and Apache",), directory="/var/www/html", shares_disk=False, page="http://192.168.56.10/data/ledger"),
+    "drbd": Stack(("Set up DRBD",), directory="/var/www/html", shares_disk=False, page="http://192.168.56.10/data/ledger"),
     "nfs": Stack(("LVM and NFS",), directory="/mnt", others=("client1",), writers=("client1",)),
     "scsi": Stack(("SCSI reservations on iSCSI",), fencing="disk", others=("storage",)),
     "sbd": Stack(("SBD fencing", "File system on a shared disk"), fencing="reset"),

@@ -264,6 +264,44 @@ def test_switchover_and_restart(page):
     assert host.run("systemctl show -P MainPID apache2").out not in (before, "0\n")
 
 
+def test_a_database_is_healthy_degraded_or_failed(page):
+    def set_scores(nodes, score):
+        for node in nodes:
+            page.admin.type("node1", f"/usr/libexec/mainstay/crm/crm_attribute -N {node} -l reboot -n master-pgsql -v {score}")
+
+    def show(state, banner, *texts):
+        page.go("overview")
+        page.wait_text(*texts, selector=banner)
+        page.resize(1280, 800)
+        page.picture(f"{PICTURES}/database-{state}.png")
+        page.go("resource/pgsql-clone")
+        page.wait_text("Promotion score")
+        page.picture(f"{PICTURES}/database-{state}-clone.png")
+
+    (primary,), replicas = page.nodes_of("pgsql", "Promoted"), page.nodes_of("pgsql", "Unpromoted")
+    try:
+        show("healthy", ".health.ok", "running")
+        set_scores(replicas, "-INFINITY")
+        show("degraded", ".health.warning", "pgsql-clone", "cannot fail over")
+        page.cli(f"resource ban pgsql-clone {primary} --promoted")
+        show("failed", ".health.critical", "pgsql-ip", "not promoted")
+    finally:
+        page.cli("resource clear pgsql-clone")
+        set_scores(replicas, 5)
+        page.resize(1440, 900)
+    page.wait_text("running", selector=".health.ok")
+
+
+def test_a_form_does_not_overwrite_a_change_that_it_has_not_shown(page):
+    page.go("constraints")
+    page.press("Edit", row="mail-home")
+    page.cli("constraint location add mail-home mail node2 score=70 --force")
+    page.submit({"Score": "60"})
+    page.wait_text("Another user has changed this", selector="#dialog")
+    page.press("Cancel")
+    page.cli("constraint location config --full", expect=r"score:70\) \(id:mail-home")
+
+
 def test_maintenance_by_keyboard(page):
     page.go("overview")
     for name in ("node2", "Start maintenance"):
