@@ -65,6 +65,13 @@ std::string activity_in(const Result<Observation>& observed) {
                   : observed.error().context;
 }
 
+Error timeout_error(std::chrono::seconds waited, const std::string& goal,
+                    const std::string& activity) {
+  return fail(Errc::timed_out,
+              formatted("timed out after {} s while waiting for {}{}. Check 'mainstay status'",
+                        waited.count(), goal, activity.empty() ? "" : " (" + activity + ")"));
+}
+
 }  // namespace
 
 bool Observation::is_online(const std::string& node) const {
@@ -152,9 +159,7 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(monotonic_now() - begin);
     const std::string activity = activity_in(current);
     if (waited >= timeout_) {
-      return fail(Errc::timed_out,
-                  formatted("timed out after {} s while waiting for {}{}. Check 'mainstay status'",
-                            waited.count(), goal, activity.empty() ? "" : " (" + activity + ")"));
+      return timeout_error(waited, goal, activity);
     }
     line.show(activity);
   }
