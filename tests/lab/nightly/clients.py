@@ -30,7 +30,7 @@ def install(hosts):
     """On all hosts at once: it mostly waits for the disk."""
     def into(host):
         packages.install(host, CLIENTS, PACKAGES)
-        host.run("rm /usr/sbin/policy-rc.d; echo hacluster:secret | chpasswd; systemctl start pcsd")
+        host.run("rm /usr/sbin/policy-rc.d; echo hacluster:secret | chpasswd; chage -E -1 hacluster; systemctl start pcsd")
 
     with ThreadPoolExecutor() as workers:
         list(workers.map(into, hosts))

@@ -37,7 +37,8 @@ def test_take_over(lab, admin):
     lab.boot_all()
     for host in lab.hosts.values():
         packages.install(host, ("pcs",), PACKAGES)
-        host.run("rm /usr/sbin/policy-rc.d; echo hacluster:secret | chpasswd; systemctl start pcsd")
+        # Debian unstable creates the account as expired.
+        host.run("rm /usr/sbin/policy-rc.d; echo hacluster:secret | chpasswd; chage -E -1 hacluster; systemctl start pcsd")
     for line in (*CLUSTER, *lab.bmcs.device_commands(["node1", "node2"], "pcs"), *SERVICES):
         admin.type("node1", line, timeout=180)
     admin.type_until("node1", "pcs status", expect=(r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1"), timeout=120)
