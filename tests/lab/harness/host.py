@@ -66,8 +66,9 @@ class Host:
         policy = "/usr/sbin/policy-rc.d"
         has_policy = os.path.exists(self.root + policy)
         files.write(self.root, policy, "#!/bin/sh\nexit 101\n", 0o755)
-        call("unshare", "--mount", "sh", "-c", 'mount -t proc proc "$0/proc" && exec chroot "$0" dpkg -i "$@"', self.root,
-             *inside, env=dict(os.environ, DEBIAN_FRONTEND="noninteractive"), timeout=180)
+        # In Debian unstable, Pacemaker's packages require each other, so the compat package cannot replace them one at a time.
+        call("unshare", "--mount", "sh", "-c", 'mount -t proc proc "$0/proc" && exec chroot "$0" dpkg -i --auto-deconfigure "$@"',
+             self.root, *inside, env=dict(os.environ, DEBIAN_FRONTEND="noninteractive"), timeout=180)
         if not has_policy:
             os.unlink(self.root + policy)
 

@@ -37,7 +37,8 @@ def test_take_over(lab, admin):
     lab.boot_all()
     for host in lab.hosts.values():
         packages.install(host, ("pcs",), PACKAGES)
-        # Debian unstable creates the account as expired.
+        # Debian unstable creates the account as expired, and its apache script cannot create the directory.
+        host.run("mkdir -p /run/apache2")
         host.run("rm /usr/sbin/policy-rc.d; echo hacluster:secret | chpasswd; chage -E -1 hacluster; systemctl start pcsd")
     for line in (*CLUSTER, *lab.bmcs.device_commands(["node1", "node2"], "pcs"), *SERVICES):
         admin.type("node1", line, timeout=180)
