@@ -12,7 +12,6 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/clones.h"
-#include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/resources.h"
 #include "core/client/invocation.h"
 #include "core/commands/groups.h"
@@ -36,7 +35,9 @@ Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
   }
   if (!invocation.force) {
     Error error = info.error();
-    error.context = cib_edit::overridable_errors({error.context});
+    // The agent may be installed only on other nodes.
+    error.context += error.context.ends_with('?') ? " If not, use --force to override"
+                                                  : ", use --force to override";
     return error;
   }
   print_warning(info.error().context);

@@ -66,9 +66,11 @@ class Host:
         policy = "/usr/sbin/policy-rc.d"
         has_policy = os.path.exists(self.root + policy)
         files.write(self.root, policy, "#!/bin/sh\nexit 101\n", 0o755)
-        # In Debian unstable, Pacemaker's packages require each other, so the compat package cannot replace them one at a time.
-        call("unshare", "--mount", "sh", "-c", 'mount -t proc proc "$0/proc" && exec chroot "$0" dpkg -i --auto-deconfigure "$@"',
-             self.root, *inside, env=dict(os.environ, DEBIAN_FRONTEND="noninteractive"), timeout=180)
+        if os.environ.get("IN_DEBIAN_SUITE") == "sid" and any("pacemaker-compat" in deb for deb in inside):
+            # There, Pacemaker's packages require each other. apt can replace them, but dpkg cannot.
+            call("chroot", self.root, "dpkg", "--remove", "--force-depends", "pacemaker-cli-utils")
+        call("unshare", "--mount", "sh", "-c", 'mount -t proc proc "$0/proc" && exec chroot "$0" dpkg -i "$@"', self.root,
+             *inside, env=dict(os.environ, DEBIAN_FRONTEND="noninteractive"), timeout=180)
         if not has_policy:
             os.unlink(self.root + policy)
 
