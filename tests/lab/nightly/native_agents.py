@@ -38,7 +38,8 @@ def test_fencing_without_the_scripts(lab, admin, missing):
     for node in lab.hosts:
         admin.type(node, f"rm {missing}")
     create_cluster(lab, admin, NODES[:2])
-    admin.type("node1", "mainstay check", reject="error:")
+    if "ipmitool" not in missing:  # `check` queries a device with its script, if that is installed.
+        admin.type("node1", "mainstay check", reject="error:")
     admin.chapter("The BMC is silent for 10 s")
     admin.type("node1", "mainstay resource update ipmi-node2 op monitor interval=2s timeout=6s")
     bmc = lab.bmcs.pid("node2")

@@ -282,9 +282,9 @@ def test_a_database_is_healthy_degraded_or_failed(page):
     try:
         show("healthy", ".health.ok", "running")
         set_scores(replicas, "-INFINITY")
-        show("degraded", ".health.warning", "pgsql-clone", "cannot fail over")
+        show("degraded", ".health.warning", "cannot fail over")
         page.cli(f"resource ban pgsql-clone {primary} --promoted")
-        show("failed", ".health.critical", "pgsql-ip", "not promoted")
+        show("failed", ".health.critical", "pgsql-clone is not promoted")
     finally:
         page.cli("resource clear pgsql-clone")
         set_scores(replicas, 5)
