@@ -11,6 +11,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib/value_kind.h"
+#include "core/forecast/reachable.h"
 
 namespace mainstay::forecast {
 namespace {
@@ -55,17 +56,7 @@ std::set<int> with_prerequisites(const ClusterState& state, std::set<int> kept) 
           {top, resource.container_index < 0 ? top : state.top_of(resource.container_index)});
     }
   }
-  const std::multimap<int, int> edges = prerequisites_in(state);
-  for (std::vector<int> open(kept.begin(), kept.end()); !open.empty();) {
-    const auto [begin, end] = edges.equal_range(open.back());
-    open.pop_back();
-    for (auto edge = begin; edge != end; ++edge) {
-      if (kept.insert(edge->second).second) {
-        open.push_back(edge->second);
-      }
-    }
-  }
-  return kept;
+  return reachable_from(kept, prerequisites_in(state));
 }
 
 using IdSet = std::unordered_set<std::string_view>;

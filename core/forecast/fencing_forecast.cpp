@@ -13,6 +13,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/fencing/choice.h"
+#include "core/forecast/reachable.h"
 #include "core/model/node_kind.h"
 
 namespace mainstay::forecast {
@@ -66,17 +67,7 @@ std::set<int> with_dependents(const model::TransitionGraph& graph, int first) {
       followers.emplace(input, action.id);
     }
   }
-  std::set<int> reached = {first};
-  for (std::vector<int> open = {first}; !open.empty();) {
-    const auto [begin, end] = followers.equal_range(open.back());
-    open.pop_back();
-    for (auto follower = begin; follower != end; ++follower) {
-      if (reached.insert(follower->second).second) {
-        open.push_back(follower->second);
-      }
-    }
-  }
-  return reached;
+  return reachable_from({first}, followers);
 }
 
 void block_behind(model::TransitionGraph& graph, const model::GraphAction& fence) {
