@@ -90,11 +90,12 @@ bool requires_script(const conformance::Step& step) {
   return implementation != step.meta.end() && implementation->second == "shell";
 }
 
-/// The file of the plugin for the step; empty for the script. The script of a fence agent supports
-/// more actions than its plugin, so it is preferred.
+/// The file of the plugin for the step; empty for the script. Only the script of a fence agent can
+/// validate its parameters, so it is preferred for that.
 Result<std::string> plugin_for(const Invocation& invocation, const model::AgentName& agent,
                                const conformance::Step& step) {
-  if (agent.standard == "stonith" && executor::has_script(system_files(), {}, agent)) {
+  if (agent.standard == "stonith" && step.action == "validate-all" &&
+      executor::has_script(system_files(), {}, agent)) {
     return std::string();
   }
   return invocation.agents().plugin_for(agent, step.parameters, requires_script(step));

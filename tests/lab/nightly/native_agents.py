@@ -38,8 +38,10 @@ def test_fencing_without_the_scripts(lab, admin, missing):
     for node in lab.hosts:
         admin.type(node, f"rm {missing}")
     create_cluster(lab, admin, NODES[:2])
-    if "ipmitool" not in missing:  # `check` queries a device with its script, if that is installed.
-        admin.type("node1", "mainstay check", reject="error:")
+    admin.type("node1", "mainstay check", reject="error:")
+    admin.chapter("A wrong password")
+    admin.type("node1", "mainstay stonith update ipmi-node2 password=wrong && mainstay check", code=78, expect="user name and the password")
+    admin.type("node1", f"mainstay stonith update ipmi-node2 {lab.bmcs.parameters('node2')} && mainstay resource cleanup && {WAIT}")
     admin.chapter("The BMC is silent for 10 s")
     admin.type("node1", "mainstay resource update ipmi-node2 op monitor interval=2s timeout=6s")
     bmc = lab.bmcs.pid("node2")
