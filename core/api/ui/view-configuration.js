@@ -34,14 +34,22 @@ function yamlEditor(current) {
     redraw();
   };
   const lines = text.split('\n');
+  const basis = { path: '/config', pick: (/** @type {string} */ yaml) => yaml, seen: draft?.base };
+  const isOutdated = draft && draft.base !== current;
+  const overwrite = () => {
+    draft = { base: current, text };
+    redraw();
+  };
   return card('Configuration as YAML', [
-    draft && draft.base !== current && notice('The configuration has changed since you began to edit. Applying your text would undo that change.'),
+    isOutdated && notice('The configuration has changed since you began to edit. Applying your text would undo that change.'),
     h('div', { class: 'code', key: 'code' }, h('pre', { 'aria-hidden': 'true' }, lines.map((_, index) => index + 1).join('\n')),
       h('textarea', { 'aria-label': 'YAML', 'data-value': text, rows: lines.length + 1, wrap: 'off', spellcheck: 'false', oninput }, text)),
   ], actions(
     h('a', { class: 'button', href: '/api/v1/config', download: 'cluster.yaml' }, 'Download'),
     button('Discard', discard, { disabled: !draft }),
-    button('Preview', () => propose('Apply the configuration', { args: APPLY, input: text }, discard), { class: 'primary', disabled: !draft })));
+    isOutdated && button('Overwrite that change', overwrite),
+    button('Preview', () => propose('Apply the configuration', { args: APPLY, input: text }, discard, basis),
+      { class: 'primary', disabled: !draft })));
 }
 
 /** @param {{number: number, at: number, user: string, change: string}[]} checkpoints @returns {Content} */
