@@ -25,9 +25,9 @@ constexpr auto kOptions = std::to_array<Option>({
      "Whether the cluster cancels recurring operations, such as monitors, that were removed from "
      "the configuration",
      "stop-orphan-actions"},
-    {kCluster, "cluster-delay", Kind::time, "60s", kUnread,
-     "In Pacemaker, the time that the DC waits for the result of an action in addition to the "
-     "action's timeout"},
+    {kCluster, "cluster-delay", Kind::time, "60s", kController,
+     "Time that the DC waits for the result of an action in addition to the action's timeout. The "
+     "action then counts as failed. A value below 60s counts as 60s"},
     {kCluster, "cluster-ipc-limit", Kind::integer, "500", kUnread,
      "In Pacemaker, the maximum number of IPC messages that are queued for one client"},
     {kCluster, "cluster-name", Kind::text, "", kScheduler,
@@ -38,8 +38,9 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "concurrent-fencing", Kind::boolean, "true", kScheduler,
      "Whether the cluster may fence several nodes at the same time. If false, it fences them one "
      "after another"},
-    {kCluster, "dc-deadtime", Kind::time, "20s", kUnread,
-     "In Pacemaker, the time that a starting node waits for a response from the other nodes"},
+    {kCluster, "dc-deadtime", Kind::time, "0s", kController,
+     "Time that a starting cluster waits for the nodes that it has not seen, before it fences them "
+     "(see startup-fencing). No resource starts meanwhile. Pacemaker's default is 20s"},
     {kCluster, "election-timeout", Kind::time, "2min", kUnread,
      "In Pacemaker, the timeout for the election of a DC"},
     {kCluster, "enable-acl", Kind::boolean, "false", kController,
@@ -84,8 +85,10 @@ constexpr auto kOptions = std::to_array<Option>({
      "In Pacemaker, the timeout for the last phase of joining the cluster"},
     {kCluster, "join-integration-timeout", Kind::time, "3min", kUnread,
      "In Pacemaker, the timeout for the first phase of joining the cluster"},
-    {kCluster, "load-threshold", Kind::percentage, "80%", kUnread,
-     "In Pacemaker, the system load above which a node runs fewer actions concurrently"},
+    {kCluster, "load-threshold", Kind::percentage, "0%", kController,
+     "Load average per processor above which a cluster node runs fewer actions concurrently. As in "
+     "Pacemaker, the node runs half as many above 1.2 times this value, a quarter above 1.6 times, "
+     "and one above twice the value. 0% disables this. Pacemaker's default is 80%"},
     {kCluster, "lost-daemon-timeout", Kind::time, "60s", kController,
      "Time for which a node's resources stay unmanaged if mainstayd is not running on the node but "
      "the node is still a corosync member. A starting cluster also waits this long for such a node "

@@ -58,6 +58,19 @@ std::vector<UnseenNode> unseen_nodes(const Document& document) {
   return nodes;
 }
 
+std::set<std::string> unseen_cluster_nodes(const Document& document) {
+  std::set<std::string> names;
+  for (const pugi::xml_node& node :
+       document.root().child("configuration").child("nodes").children("node")) {
+    const std::string name(value_of(node, "uname"));
+    if (value_of(node, "type") != "remote" &&
+        !membership_of(find_node_state(TreeAccess::of(document), name)).is_recorded) {
+      names.insert(name);
+    }
+  }
+  return names;
+}
+
 bool may_act_unobserved(const Document& document, const std::string& node) {
   const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
   if (remote_definitions(document).contains(node)) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Remote nodes, guests and bundle replicas that may run resources of which the CIB has no history.
+// Nodes that may run resources of which the CIB has no history.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,9 +16,13 @@ struct UnseenNode {
   bool is_replica = false;  ///< it can only run the primitive of its bundle
 };
 
-/// The nodes for which is_remote_unseen() holds. A guest or a replica counts only if its container
-/// may be active, and the last action of that container is not a start.
+/// The remote nodes, guests and bundle replicas for which is_remote_unseen() holds. A guest or a
+/// replica counts only if its container may be active, and the last action of that container is not
+/// a start.
 std::vector<UnseenNode> unseen_nodes(const Document& document);
+
+/// The cluster nodes that the cluster has not seen since it started.
+std::set<std::string> unseen_cluster_nodes(const Document& document);
 
 /// Whether the cluster has no contact with that cluster, remote or guest node, and does not know it
 /// to be down.

@@ -106,6 +106,10 @@ void ClusterRole::on_beat() {
     node_.exit(1);
   }
   history_.tick();
+  if (const auto limit =
+          controller_ ? load_limit_.review(cib(), system_.loop.steady()) : std::nullopt) {
+    node_.handle(controller::AttributeSet{*limit});
+  }
 }
 
 /// Not View::gathering: the other nodes need not wait for the quorum device's timeout.
@@ -184,7 +188,7 @@ void ClusterRole::on_view(const model::View& view) {
   if (is_first) {
     node_.handle(controller::AttributeSet{
         {.name = model::kVersionAttribute, .value = node_.settings().version, .is_private = true}});
-    node_.holds().publish_procedures();
+    node_.holds().publish();
   }
   announce_watchdog(view);
   release_early_requests();

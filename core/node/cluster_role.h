@@ -14,6 +14,7 @@
 #include "core/node/cib_writer.h"
 #include "core/node/cluster_engine.h"
 #include "core/node/history_log.h"
+#include "core/node/load_limit.h"
 #include "core/node/node.h"
 #include "core/node/notices.h"
 #include "core/node/relayed_requests.h"
@@ -108,6 +109,7 @@ class ClusterRole final : public Role, private membership::Listener {
   ClusterEngine engine_;
   os::Worker planner_{system_.loop};
   RestPolicy rest_policy_;
+  LoadLimit load_limit_{system_.files};
   /// The timeout that the cluster has. None at first: the previous daemon may have had a watchdog.
   std::optional<std::chrono::seconds> announced_watchdog_;
   std::optional<std::string> watchdog_obstacle_;

@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/base/words.h"
+#include "core/model/node_activity.h"
 
 namespace mainstay::node {
 
@@ -22,10 +23,12 @@ void Holds::add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer) {
                                    "too many commands are running on this node. Try again later")});
   } else if (is_turn) {
     turns_.try_emplace(id, loop_);
+    publish_turns();
     executor_.take_turn(id, hold.name, [this, id, limit = hold.limit] {
       if (const auto turn = turns_.find(id); turn != turns_.end()) {
         // A suspended client must not block the recovery of the resource.
-        turn->second.after(limit, [this, id] { executor_.end_turn(id); });
+        turn->second.after(limit,
+                           [this, id] { loop_.post(while_alive_([this, id] { remove(id); })); });
         clients_.answer(id, {});
       }
     });
@@ -39,9 +42,21 @@ void Holds::add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer) {
 void Holds::remove(std::uint64_t id) {
   if (turns_.erase(id) > 0) {
     executor_.end_turn(id);
+    publish_turns();
   } else if (procedures_.erase(id) > 0) {
     publish_procedures();
   }
+}
+
+void Holds::publish() const {
+  publish_procedures();
+  publish_turns();
+}
+
+void Holds::publish_turns() const {
+  publish_({.name = model::kTurnAttribute,
+            .value = turns_.empty() ? std::nullopt : std::optional<std::string>("true"),
+            .is_private = true});
 }
 
 void Holds::publish_procedures() const {

@@ -30,6 +30,7 @@ Status RemoteRole::start() {
                              .relies_on_watchdog = watchdog.is_relied_on()});
   watchdog.set_quorum(watchdog.is_relied_on());
   node_.handle(node_.restart_file().read().value_or(controller::Restarted{}));
+  node_.holds().publish();
   node_.host().manager.notify("READY=1\nSTATUS=Waiting for the cluster");
   beat_links();
   return Done{};

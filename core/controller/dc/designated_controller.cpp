@@ -17,11 +17,11 @@
 #include "core/controller/context/timeouts.h"
 #include "core/controller/local/local_operations.h"
 #include "core/controller/remote/remote_policy.h"
+#include "core/model/node_activity.h"
 
 namespace mainstay::controller {
 namespace {
 
-constexpr Duration kAnswerGrace{60'000};  ///< Pacemaker's cluster-delay
 constexpr std::size_t kNodeLimit = 64;    ///< actions in flight per node
 constexpr std::size_t kBatchLimit = 512;  ///< actions in flight in all
 
@@ -33,6 +33,38 @@ constexpr int kMaxWastedPlans = 2;        ///< see defers_messages()
 std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
   const auto value = parse_number<std::size_t>(cib::cluster_option(cib, option)).value_or(0);
   return value == 0 ? fallback : std::min(value, fallback);
+}
+
+/// An action can wait in its node's queue behind a monitor, so a short delay would cause failures.
+Duration answer_grace(const cib::Document& cib) {
+  return std::max(Duration{60'000}, cib::cluster_duration(cib, "cluster-delay"));
+}
+
+ActionBudget budget_of(const Context& node) {
+  const cib::Document& cib = node.cib();
+  ActionBudget budget(limit_of(cib, "batch-limit", kBatchLimit),
+                      limit_of(cib, "node-action-limit", kNodeLimit), node.in_flight(),
+                      limit_of(cib, "migration-limit", ActionBudget::kNoLimit));
+  if (leading_number<int>(cib::cluster_option(cib, "load-threshold")).value_or(0) > 0) {
+    for (const auto& [name, attributes] : node.attributes().private_values()) {
+      if (const auto limit = attributes.find(model::kActionLimitAttribute);
+          limit != attributes.end()) {
+        budget.restrict(name, parse_number<std::size_t>(limit->second).value_or(kNodeLimit));
+      }
+    }
+  }
+  return budget;
+}
+
+std::set<std::string_view> nodes_with_turns(const Attributes& attributes) {
+  static const std::string turn = model::kTurnAttribute;
+  std::set<std::string_view> names;
+  for (const auto& [name, values] : attributes.private_values()) {
+    if (values.contains(turn)) {
+      names.insert(name);
+    }
+  }
+  return names;
 }
 
 }  // namespace
@@ -651,10 +683,7 @@ void DesignatedController::dispatch(Transition& transition, std::uint64_t number
   if (!transition.has_ready()) {
     return;
   }
-  const ActionBudget budget(limit_of(node_.cib(), "batch-limit", kBatchLimit),
-                            limit_of(node_.cib(), "node-action-limit", kNodeLimit),
-                            node_.in_flight(),
-                            limit_of(node_.cib(), "migration-limit", ActionBudget::kNoLimit));
+  const ActionBudget budget = budget_of(node_);
   const auto name = [&](const model::GraphAction& action) {
     return std::to_string(action.id) + ":" + std::to_string(number) + ":" +
            std::to_string(action.expected_rc) + ":" + uuid_;
@@ -776,12 +805,18 @@ void DesignatedController::watch_lost() {
   }
 }
 
+/// An action that may be waiting behind a command's turn has no deadline until that turn has ended.
+/// A stop would otherwise fail, and its node be fenced, because of a slow `debug-start`.
 void DesignatedController::watch_deadlines() {
   std::map<std::string, TimePoint>& deadlines = term_->deadlines;
-  bool changed = false;
+  const auto delayed = nodes_with_turns(node_.attributes());
+  std::optional<Duration> grace;
   // Both are in the order of their keys, and this follows every message: one walk, no search.
   auto known = deadlines.begin();
   for (const auto& [key, action] : node_.in_flight()) {
+    if (delayed.contains(action.node)) {
+      continue;
+    }
     int order = 1;
     while (known != deadlines.end() && (order = known->first.compare(key)) < 0) {
       known = deadlines.erase(known);
@@ -790,12 +825,12 @@ void DesignatedController::watch_deadlines() {
       ++known;
       continue;
     }
-    deadlines.emplace_hint(
-        known, key, node_.now().steady + start_delay(action) + action.timeout + kAnswerGrace);
-    changed = true;
+    grace = grace ? *grace : answer_grace(node_.cib());
+    deadlines.emplace_hint(known, key,
+                           node_.now().steady + start_delay(action) + action.timeout + *grace);
   }
   deadlines.erase(known, deadlines.end());
-  if (changed) {
+  if (grace) {  // There is a new deadline.
     const auto first =
         std::min_element(deadlines.begin(), deadlines.end(),
                          [](const auto& a, const auto& b) { return a.second < b.second; });
@@ -807,14 +842,15 @@ void DesignatedController::give_up_overdue() {
   if (!term_) {
     return;
   }
+  constexpr Duration kRepetition{60'000};
   for (auto& [key, due] : term_->deadlines) {
     if (due <= node_.now().steady) {
-      due = node_.now().steady + kAnswerGrace;
+      due = node_.now().steady + kRepetition;
       node_.send(OperationLost{key});
     }
   }
   if (!term_->deadlines.empty()) {
-    node_.arm(deadline, kAnswerGrace);
+    node_.arm(deadline, kRepetition);
   }
 }
 

@@ -52,6 +52,8 @@ class FencingCoordinator {
 
  private:
   std::map<std::string, std::string> reasons_against_unfencing() const;
+  /// None if that time has passed, or the option is not set.
+  std::optional<TimePoint> end_of_deadtime();
 
   /// A step that this node must run.
   struct PendingStep {
@@ -92,6 +94,7 @@ class FencingCoordinator {
   std::map<std::string, TimePoint> deadlines_;  ///< when a step of another node counts as lost
   std::uint64_t next_call_ = kFirstCall;
   std::map<std::string, Pause> pauses_;  ///< by target
+  std::optional<TimePoint> first_plan_;  ///< with quorum; dc-deadtime counts from it
 };
 
 }  // namespace mainstay::controller

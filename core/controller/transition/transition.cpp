@@ -132,6 +132,10 @@ ActionBudget::ActionBudget(std::size_t batch_limit, std::size_t node_limit,
   }
 }
 
+void ActionBudget::restrict(const std::string& node, std::size_t limit) {
+  used_[node] += node_limit_ - std::clamp<std::size_t>(limit, 1, node_limit_);
+}
+
 bool ActionBudget::has_room_to_migrate(const model::GraphAction& action) const {
   return migration_limit_ == kNoLimit ||
          std::ranges::all_of(nodes_of_migration(action), [&](const std::string& node) {
@@ -521,6 +525,9 @@ std::string Transition::why_not_fenced(const model::GraphAction& action) const {
   if (const auto why = fencings_.not_unfenced.find(action.node);
       unfences(action) && why != fencings_.not_unfenced.end()) {
     return why->second;
+  }
+  if (!unfences(action) && fencings_.awaited.contains(action.node)) {
+    return "the cluster waits for it to start until dc-deadtime has passed";
   }
   const auto failed = fencings_.failed.find(action.node);
   if (failed == fencings_.failed.end()) {

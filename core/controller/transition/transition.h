@@ -28,6 +28,8 @@ class ActionBudget {
   /// `migration_limit` is for each node. A live migration counts on its source and its target.
   ActionBudget(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight,
                std::size_t migration_limit = kNoLimit);
+  /// Lowers the limit of one node.
+  void restrict(const std::string& node, std::size_t limit);
   bool any() const { return all_ > 0; }
   bool on(const std::string& node) const;
   bool has_room_to_migrate(const model::GraphAction& action) const;
@@ -51,6 +53,7 @@ struct Fencings {
   std::map<std::string, Running> running;     ///< by target
   std::map<std::string, std::string> failed;  ///< why, by target: not tried again for now
   std::map<std::string, std::string> not_unfenced = {};  ///< why a node must stay cut off
+  std::set<std::string> awaited = {};  ///< unseen nodes for which dc-deadtime has not passed
 };
 
 class Transition {

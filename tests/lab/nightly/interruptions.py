@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Interrupts each command with several steps at each step: by SIGINT, by SIGKILL, by the loss of its node, and by another administrator.
 
-The agent of the resource waits while a file exists, which holds the command at a step. rolling_reboot.py interrupts the rolling reboot.
+The agent of the resource waits while a file exists, which holds the command at a step.
+rolling_reboot.py and host_interruptions.py interrupt the other commands.
 """
 
 import json
@@ -152,6 +153,20 @@ def test_actions_outside_the_cluster_wait_in_its_queue(lab, admin):
     cluster.settle()
     cluster.await_end()
     cluster.reset()
+
+
+@HOSTS
+def test_a_stop_that_waits_behind_a_slow_command_does_not_fail(lab, admin):
+    cluster = Cluster(lab, admin)
+    cluster.mainstay("resource update Held op stop timeout=2s --wait=60")
+    cluster.hold("start")
+    admin.type("node1", "rm -f /run/actions; systemd-run --quiet --collect --unit=procedure mainstay resource debug-start Held")
+    admin.type_until("node1", "cat /run/actions", expect="^start$")
+    # The DC would give up 60 s after the timeout of the stop.
+    cluster.mainstay("resource disable Held --wait=70", code=1, expect="timed out while the cluster was still running stop Held on node1")
+    cluster.settle()
+    cluster.mainstay("status", expect=r"Held\s.*Stopped \(disabled\)", reject="Failed")
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
 
 
 @HOSTS

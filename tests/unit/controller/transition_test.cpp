@@ -68,6 +68,20 @@ TEST(Transition, LimitsTheLiveMigrationsOfSourceAndTarget) {
               ElementsAre("migrate_to B on node1"));
 }
 
+TEST(Transition, RunsFewerActionsOnARestrictedNode) {
+  GraphAction elsewhere = graph_action(4, "start", "D");
+  elsewhere.node = "node2";
+  Transition transition({.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B"),
+                                     graph_action(3, "start", "C"), elsewhere},
+                         .decisions = {},
+                         .warnings = {},
+                         .recheck_at = {}},
+                        {});
+  ActionBudget budget(100, 100, {{"k", running("stop", "E")}});
+  budget.restrict("node1", 2);
+  EXPECT_THAT(take(transition, budget), ElementsAre("start A on node1", "start D on node2"));
+}
+
 TEST(Transition, HandsOutWhatIsReadyAndOnlyThat) {
   Transition transition(
       {.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B", {1}),
