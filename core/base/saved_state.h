@@ -73,6 +73,8 @@ struct RebootState {
   /// Only root writes and reads it. The API server checks no host key itself.
   static constexpr const char* kKnownHosts = "/var/lib/mainstay/known-hosts";
   static constexpr const char* kRecoverySites = "/var/lib/mainstay/disaster-recovery";
+  /// Exists while a command that changes whole nodes is unfinished. orders.sh writes it.
+  static constexpr const char* kProcedureRecord = "/var/lib/mainstay/unfinished-command";
   static constexpr const char* kHostKeyDirectory = "/var/lib/mainstay-gate";
   static constexpr const char* kSecretsDirectory = "/var/lib/pacemaker/lrm/secrets";
   static constexpr const char* kRemoteKey =

@@ -16,6 +16,7 @@ namespace procedure {
 inline constexpr const char* kApply = "apply";
 inline constexpr const char* kDelete = "delete";
 inline constexpr const char* kDrill = "drill";
+inline constexpr const char* kHostChange = "host-change";  ///< see report::ProcedureRecord
 inline constexpr const char* kMove = "move";
 inline constexpr const char* kRestart = "restart";
 inline constexpr const char* kRollingReboot = "rolling-reboot";

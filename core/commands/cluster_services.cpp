@@ -11,6 +11,7 @@
 #include "core/hosts/cluster.h"
 #include "core/hosts/cluster_hosts.h"
 #include "core/hosts/confirmation.h"
+#include "core/hosts/recorded_procedure.h"
 #include "core/hosts/remote_hosts.h"
 #include "core/procedures/preflight.h"
 
@@ -111,9 +112,16 @@ bool confirm_destruction(const Invocation& invocation, const Strings& nodes) {
                                  " and permanently removes its configuration there");
 }
 
+/// No procedure can be continued afterwards.
+Procedure destroy_with_record(const Strings& nodes) {
+  Procedure procedure = destroy_cluster(nodes);
+  procedure.push_back(end_of_procedure(nodes));
+  return procedure;
+}
+
 int destroy(const Invocation& invocation) {
   const auto before = invocation.has("all") ? CibAccess(invocation.socket, "").load_now() : Error{};
-  const int code = on_hosts(invocation, destroy_cluster, confirm_destruction);
+  const int code = on_hosts(invocation, destroy_with_record, confirm_destruction);
   if (code == kDone && before) {
     // Guests have stopped with the cluster. A key that remains on a host is useless without the
     // secret.

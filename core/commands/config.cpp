@@ -25,7 +25,9 @@
 #include "core/history/events.h"
 #include "core/hosts/archive.h"
 #include "core/hosts/backup.h"
+#include "core/hosts/cluster.h"
 #include "core/hosts/cluster_hosts.h"
+#include "core/hosts/recorded_procedure.h"
 #include "core/hosts/remote_hosts.h"
 #include "core/report/config/constraint_text.h"
 #include "core/report/config/properties.h"
@@ -184,10 +186,19 @@ int restore(const Invocation& invocation) {
   if (invocation.args.size() > 1) {
     return print_usage_error("'config restore' accepts at most one file");
   }
-  const auto restored =
-      read_backup(invocation.args.empty() ? "-" : invocation.args[0], invocation.has("local"));
-  return restored ? execute(restore_cluster(restored->hosts, restored->files))
-                  : print_error(restored.error());
+  const std::string path = invocation.args.empty() ? "-" : invocation.args[0];
+  const auto restored = read_backup(path, invocation.has("local"));
+  if (!restored) {
+    return print_error(restored.error());
+  }
+  std::error_code ignored;
+  RecordedProcedure recorded(invocation, {"config", "restore"},
+                             {path == "-" ? path : fs::absolute(path, ignored).string()});
+  const Strings& hosts = restored->hosts;
+  return recorded.begin(hosts, {where_nothing_runs(hosts, "unable to restore the configuration"),
+                                where_files_are_writable(hosts)})
+             ? execute(restore_cluster(hosts, restored->files))
+             : kFailed;
 }
 
 /// Agents and earlier releases may have logged the values that the configuration masks.

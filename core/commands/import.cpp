@@ -11,7 +11,6 @@
 #include "core/agent_kit/agent_verdict.h"
 #include "core/base/distributions.h"
 #include "core/base/read_file.h"
-#include "core/base/saved_state.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/settings.h"
 #include "core/cib_store/cib_store.h"
@@ -21,6 +20,7 @@
 #include "core/forecast/side_effects.h"
 #include "core/hosts/backup.h"
 #include "core/hosts/cluster_hosts.h"
+#include "core/hosts/recorded_procedure.h"
 #include "core/report/config/import_text.h"
 #include "core/report/plan/what_if.h"
 #include "ocf-compat/environment.h"
@@ -85,9 +85,6 @@ report::PacemakerHost this_host() {
 
 /// As it was before, if nothing that runs would be touched by that.
 int end_maintenance(const Invocation& invocation, const std::string& before) {
-  if (const auto idle = invocation.cib().await_idle(kTakeOverTimeout); !idle) {
-    return print_error(idle.error());
-  }
   const auto now = invocation.cib().load();
   const auto build = [&before](const Snapshot& at) {
     return cib_edit::set_properties(at.cib, {{kMaintenance, before}}, false);
@@ -110,21 +107,50 @@ int end_maintenance(const Invocation& invocation, const std::string& before) {
   return kFailed;
 }
 
-int take_over(const Invocation& invocation, const cib::Document& cib, const Strings& hosts) {
-  const std::string before = cib_edit::property(cib, kMaintenance);
+/// The file for mainstay's store, in maintenance mode.
+Result<HostFile> resting_cib_file(cib::Document cib) {
   const auto change = cib_edit::set_properties(cib, {{kMaintenance, "true"}}, false);
-  cib::Document resting = cib;
   const Status applied =
-      change ? resting.apply(change->edits, {.client = "mainstay", .user = user_name(), .node = ""},
-                             local_now().utc)
+      change ? cib.apply(change->edits, {.client = "mainstay", .user = user_name(), .node = ""},
+                         local_now().utc)
              : change.error();
-  if (!applied) {
-    return print_error(applied.error());
+  return applied ? cluster_file("cib.xml", cib_store::with_digest(cib.configuration_text()))
+                 : applied.error();
+}
+
+int replace_pacemaker(const Invocation& invocation, const cib::Document& cib,
+                      const Strings& hosts) {
+  if (const int code = execute(stop_pacemaker(hosts)); code != kDone) {
+    return code;
   }
-  const int done =
-      execute(cli::take_over(hosts, {"cib.xml", RebootState::kCib, 0600,
-                                     cib_store::with_digest(resting.configuration_text())}));
-  return done == kDone ? end_maintenance(invocation, before) : done;
+  const auto file =
+      resting_cib_file(invocation.cib().is_file() ? cib : last_pacemaker_cib(hosts, cib));
+  return file ? execute(start_mainstay(hosts, *file)) : print_error(file.error());
+}
+
+int take_over(const Invocation& invocation, const cib::Document& cib, const Strings& hosts) {
+  if (const auto file = resting_cib_file(cib); !file) {
+    return print_error(file.error());
+  }
+  RecordedProcedure recorded(invocation, {"import", "--take-over"});
+  const auto& earlier = recorded.earlier();
+  const std::string now = cib_edit::property(cib, kMaintenance);
+  const std::string before = earlier && now == "true" ? earlier->saved : now;
+  const bool has_started = earlier && has_started_daemons(hosts);
+  if (!recorded.begin(hosts, has_started ? Procedure() : take_over_checks(hosts), Way::automatic,
+                      before)) {
+    return kFailed;
+  }
+  if ((has_started ? execute({start_daemons(hosts)}) : replace_pacemaker(invocation, cib, hosts)) !=
+      kDone) {
+    return kFailed;
+  }
+  recorded.renew();
+  if (const auto idle = invocation.cib().await_idle(kTakeOverTimeout); !idle) {
+    return print_error(idle.error());
+  }
+  const int ended = end_maintenance(invocation, before);
+  return execute({end_of_procedure(hosts)}) == kDone ? ended : kFailed;
 }
 
 int import(const Invocation& invocation) {

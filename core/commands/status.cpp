@@ -20,8 +20,10 @@
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/hosts/cluster_hosts.h"
 #include "core/hosts/gates.h"
+#include "core/hosts/recorded_procedure.h"
 #include "core/hosts/unit_state.h"
 #include "core/report/status/mon_view.h"
+#include "core/report/status/procedure_advice.h"
 #include "core/report/status/status_view.h"
 
 namespace mainstay::cli {
@@ -99,8 +101,13 @@ int show_corosync_conf(const Invocation& invocation) {
 
 Result<report::StatusView> current_view(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load_now();
+  const auto unfinished = invocation.cib().is_file() ? std::nullopt : unfinished_procedure_here();
   if (!snapshot) {
-    return snapshot.error();
+    Error error = snapshot.error();
+    if (unfinished) {
+      error.context += ". " + report::unfinished_advice(*unfinished).sentence();
+    }
+    return error;
   }
   ipc::ClusterStatus cluster;
   if (snapshot->cluster) {
@@ -112,6 +119,7 @@ Result<report::StatusView> current_view(const Invocation& invocation) {
   }
   auto view = report::make_status_view(snapshot->cib, cluster, local_now());
   if (view) {
+    view->unfinished = unfinished;
     report::assess_health(*view, *snapshot);
   }
   if (view && (cluster.membership == "corosync" || invocation.has("corosync_conf"))) {

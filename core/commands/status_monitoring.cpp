@@ -53,7 +53,8 @@ std::string watch_frame(const Invocation& invocation, const Result<report::Statu
 int check_health(const Invocation& invocation, const StatusSource& source) {
   const bool is_live = invocation.cib_file.empty();
   const Status responds = is_live ? check_daemon_responds(invocation.socket) : Done{};
-  const auto view = responds ? source() : responds.error();
+  const bool hangs = !responds && responds.error().code == Errc::timed_out;
+  const auto view = hangs ? responds.error() : source();
   HealthSummary health;
   if (view) {
     health = report::health_summary(*view);

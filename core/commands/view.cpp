@@ -6,6 +6,7 @@
 #include "core/commands/groups.h"
 #include "core/forecast/assumptions.h"
 #include "core/hosts/cluster_hosts.h"
+#include "core/hosts/recorded_procedure.h"
 #include "core/procedures/delegation.h"
 #include "core/procedures/node_records.h"
 #include "core/report/plan/change_plan.h"
@@ -37,6 +38,7 @@ Result<std::string> status_page(const Invocation& invocation, const Snapshot& at
     const auto page = report::resource_page(at, *view, subject);
     return page ? Result<std::string>(to_line(*page)) : page.error();
   }
+  view->unfinished = at.cluster ? unfinished_procedure_here() : std::nullopt;
   report::assess_health(*view, at);
   if (at.cluster && cluster.membership == "corosync") {
     view->cluster_name = configured_cluster_name(invocation);

@@ -7,14 +7,12 @@
 #include <pugixml.hpp>
 
 #include "core/cib/print.h"
-#include "core/hosts/cluster.h"
+#include "core/hosts/recorded_procedure.h"
 
 namespace mainstay::cli {
 
 Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& files) {
-  Procedure procedure{where_nothing_runs(hosts, "unable to restore the configuration"),
-                      where_files_are_writable(hosts),
-                      {.announced = {},
+  Procedure procedure{{.announced = {},
                        .hosts = hosts,
                        .action = NodeCommand{"keep-cib-aside"},
                        .failure = "unable to back up the current configuration"}};
@@ -24,6 +22,7 @@ Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& fil
                          .action = file,
                          .failure = "unable to write '" + file.label + "'"});
   }
+  procedure.push_back(end_of_procedure(hosts));
   procedure.push_back(
       {.announced =
            {"Configuration restored. To start the cluster, run 'mainstay cluster start --all'."},

@@ -9,7 +9,7 @@
 namespace mainstay::cli {
 
 /// The files take the place of what the hosts have; a configuration that was there is kept aside.
-/// Refused on hosts where a cluster runs.
+/// The cluster must be stopped on them.
 Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& files);
 
 /// The CIB for a report. Adds the values that it has masked to `masked`.

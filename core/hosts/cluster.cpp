@@ -54,6 +54,7 @@ void append_what_follows(Procedure& procedure, const Strings& hosts, const After
                          .action = NodeCommand{"enable"},
                          .failure = "unable to enable the cluster"});
   }
+  append(procedure, then.when_configured);
   if (then.start) {
     procedure.push_back(
         {.announced = {"Starting cluster on hosts: " + quoted_list(hosts) + "..."}, .hosts = {}});

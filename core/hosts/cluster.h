@@ -33,6 +33,7 @@ struct Afterwards {
   bool enable = false;                ///< at boot
   std::optional<Duration> wait = {};  ///< until it has started
   Procedure before_start = {};
+  Procedure when_configured = {};  ///< after `enable`, when only the start remains
 };
 
 /// The files make the cluster; what the hosts had of another one is gone, but for a key where
@@ -51,7 +52,7 @@ Procedure change_corosync_conf(const Strings& hosts, const HostFile& corosync_co
                                bool while_running);
 
 /// `corosync_conf` no longer names them. With `force` hosts that cannot be reached are removed as
-/// well.
+/// well. The first step destroys the cluster on them.
 Procedure remove_nodes(const Strings& hosts, const Strings& others, const HostFile& corosync_conf,
                        bool force);
 

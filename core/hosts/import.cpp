@@ -1,29 +1,74 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/hosts/import.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "core/hosts/cluster.h"
+#include "core/hosts/cluster_hosts.h"
+
 namespace mainstay::cli {
-Procedure take_over(const Strings& hosts, const HostFile& cib) {
+
+Procedure take_over_checks(const Strings& hosts) {
   return {{.announced = {},
            .hosts = hosts,
            .action = NodeCommand{"check-takeover"},
            .failure = "unable to take over from Pacemaker (nothing was changed)"},
-          {.announced = {"Putting Pacemaker into maintenance mode..."},
-           .hosts = {hosts.front()},
-           .action = NodeCommand{"calm-pacemaker"},
-           .failure = "unable to put Pacemaker into maintenance mode"},
-          {.announced = {"Stopping Pacemaker (resources keep running)..."},
-           .hosts = hosts,
-           .action = NodeCommand{"stop-pacemaker"},
-           .failure = "unable to stop Pacemaker"},
-          {.announced = {"Starting mainstay..."},
+          where_files_are_writable(hosts)};
+}
+
+Procedure stop_pacemaker(const Strings& hosts) {
+  Procedure procedure = {
+      {.announced = {"Putting Pacemaker into maintenance mode..."}, .hosts = {}}};
+  // The step does nothing on a host on which Pacemaker is stopped.
+  for (const std::string& host : hosts) {
+    procedure.push_back({.announced = {},
+                         .hosts = {host},
+                         .action = NodeCommand{"calm-pacemaker"},
+                         .failure = "unable to put Pacemaker into maintenance mode"});
+  }
+  procedure.push_back({.announced = {"Stopping Pacemaker (resources keep running)..."},
+                       .hosts = hosts,
+                       .action = NodeCommand{"stop-pacemaker"},
+                       .failure = "unable to stop Pacemaker"});
+  return procedure;
+}
+
+cib::Document last_pacemaker_cib(const Strings& hosts, cib::Document known) {
+  for (const RemoteOutcome& outcome : do_everywhere(hosts, NodeCommand{"show-pacemaker-cib"},
+                                                    {.max_output = cib::Document::kMaxBytes})) {
+    auto stored = cib::Document::parse(outcome.output, "Pacemaker's CIB");
+    if (stored && stored->version() > known.version()) {
+      known = std::move(*stored);
+    }
+  }
+  return known;
+}
+
+Procedure start_mainstay(const Strings& hosts, const HostFile& cib) {
+  return {{.announced = {"Starting mainstay..."},
            .hosts = hosts,
            .action = cib,
            .failure = "unable to write '" + cib.label + "'"},
-          {.announced = {},
-           .hosts = hosts,
-           .action = NodeCommand{"start-for-good"},
-           .done = "mainstay has taken over",
-           .failure = "unable to start mainstayd"}};
+          start_daemons(hosts)};
+}
+
+HostStep start_daemons(const Strings& hosts) {
+  return {.announced = {},
+          .hosts = hosts,
+          .action = NodeCommand{"start-for-good"},
+          .done = "mainstay has taken over",
+          .failure = "unable to start mainstayd"};
+}
+
+bool has_started_daemons(const Strings& hosts) {
+  const auto managers = do_everywhere(hosts, NodeCommand{"show-managers"});
+  const auto runs = [&](const char* name) {
+    return std::ranges::any_of(managers, [&](const RemoteOutcome& outcome) {
+      return outcome.output.find(name) != std::string::npos;
+    });
+  };
+  return runs("mainstayd") && !runs("pacemaker");
 }
 
 }  // namespace mainstay::cli

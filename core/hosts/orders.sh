@@ -4,6 +4,8 @@
 # The text is compiled into `mainstay`, and travels with each order over ssh. verbs.cpp checks the arguments.
 
 BOOT_ID=/proc/sys/kernel/random/boot_id
+PROCEDURE_LOCK=/run/mainstay-procedure.lock
+PROCEDURE_RECORD=/var/lib/mainstay/unfinished-command
 QDEVICE=/etc/corosync/qdevice/net
 RECOVERY_SITES=/var/lib/mainstay/disaster-recovery
 REMOTE_SECRET=/etc/pacemaker/authkey
@@ -125,6 +127,15 @@ write_file() {
     { [ -z "$is_new" ] || sync_parents "$directory"; } &&
     { [ "$1" != /etc/corosync/corosync.conf ] || create_log_directories; }
 }
+
+# check_no_procedure TOKEN: a running procedure holds the lock on the host where it was started. TOKEN identifies the caller's own.
+check_no_procedure() {
+  [ ! -e "$PROCEDURE_LOCK" ] || [ "$(cat "$PROCEDURE_LOCK")" = "$1" ] || flock --nonblock --shared "$PROCEDURE_LOCK" true ||
+    fail "another command on this host is changing the cluster's nodes. Run this command when that one has ended"
+}
+
+# mainstayd saves a checkpoint when it first changes the stored configuration.
+is_unused() { ! is_active mainstayd pacemaker && ! ls /var/lib/mainstay/cib/cib-[0-9]*.xml >/dev/null 2>&1; }
 
 # edit_known_hosts AWK-ARGUMENT...: awk reads the file twice. Readers always see a whole file.
 edit_known_hosts() {
@@ -297,6 +308,10 @@ case $verb in
   destroy-but-key) destroy ;;
   reload-corosync) reload_corosync ;;
   check-writable) check_writable ;;
+  check-no-procedure) check_no_procedure "$1" ;;
+  begin-procedure) printf %s "$1" | write_file "$PROCEDURE_RECORD" 0644 "$(printf %s "$1" | wc -c)" ;;
+  end-procedure) remove_durably "$PROCEDURE_RECORD" ;;
+  check-unused) is_unused && { [ ! -e "$PROCEDURE_RECORD" ] || cat "$PROCEDURE_RECORD"; } ;;
   check-stopped)
     ! is_active mainstayd corosync pacemaker ||
       fail "the cluster is running on this node. Run 'mainstay cluster stop --all' first"
@@ -337,6 +352,8 @@ case $verb in
     is_active corosync || fail 'corosync is not running on this node'
     ! is_active mainstayd || fail 'mainstayd is already running on this node'
     ;;
+  show-managers) for manager in mainstayd pacemaker; do ! is_active $manager || echo $manager; done ;;
+  show-pacemaker-cib) cat /var/lib/pacemaker/cib/cib.xml ;;
   calm-pacemaker) # Pacemaker finishes its actions, and then leaves the resources running
     is_active pacemaker || exit 0
     /usr/sbin/crm_attribute -t crm_config -n maintenance-mode -v true && /usr/sbin/crm_resource --wait --timeout=120

@@ -12,6 +12,7 @@ set(night_el_network_parameters el9 el10)
 set(night_fault_injection_parameters 2 3 without_fencing)
 set(night_first_month_parameters getting_started haproxy pgsql mariadb redis drbd)
 set(night_generated_parity_parameters 2 3 remote)
+set(night_host_interruptions_parameters SIGINT SIGKILL node administrator)
 set(night_partial_agents_parameters bookworm trixie sid)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 

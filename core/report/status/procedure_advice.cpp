@@ -101,8 +101,23 @@ Advice about_constraints(const std::string& name, const Strings& resources) {
 
 }  // namespace
 
+Advice unfinished_advice(const ProcedureRecord& record) {
+  return {formatted("The command '{}' was started on {} and has not finished. If it is no longer "
+                    "running, continue it with",
+                    record.subject, record.node),
+          record.command};
+}
+
 std::vector<Advice> procedure_advice(const StatusView& view) {
   std::vector<Advice> all;
+  if (const auto& record = view.unfinished) {
+    all.push_back(cib_edit::may_be_running(view.cluster, procedure::kHostChange)
+                      ? Advice{formatted("The command '{}' is in progress on {}", record->subject,
+                                         record->node),
+                               {},
+                               false}
+                      : unfinished_advice(*record));
+  }
   const auto add = [&](const Marks& marks,
                        Advice (*if_interrupted)(const std::string&, const Strings&)) {
     for (const auto& [name, marked] : marks) {

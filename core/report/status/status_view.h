@@ -2,6 +2,7 @@
 // What `status` shows, as text in Pacemaker's layout and as JSON.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "core/forecast/health.h"
 #include "core/ipc/protocol.h"
 #include "core/model/cluster_state.h"
+#include "core/report/status/procedure_record.h"
 #include "core/report/status/status_text.h"
 
 namespace mainstay::report {
@@ -49,7 +51,8 @@ struct StatusView {
   std::string version;           ///< of the CIB
   std::vector<GateState> gates;  ///< none: no hosts are known
   std::vector<DaemonState> daemons;
-  forecast::Health health;  ///< empty without assess_health()
+  std::optional<ProcedureRecord> unfinished;  ///< of the local node
+  forecast::Health health;                    ///< empty without assess_health()
   /// How nodes and resources are is not known here yet.
   bool is_joining() const { return cluster.connected && !cluster.synced; }
   /// The version that the DC reports, or else that of the local daemon.

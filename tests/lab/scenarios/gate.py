@@ -94,7 +94,9 @@ def test_gate(lab, admin):
                expect=("^node1: Authorized$", "^node2: Authorized$"))
 
     admin.chapter("The cluster")
+    admin.type("node1", f"pcs host auth later addr=192.168.56.2 -p {PASSWORD}")
     admin.type("node1", "pcs cluster setup --name testcluster node1 node2", expect="successfully set up")
+    admin.type("node1", "grep -q '^later ' /var/lib/mainstay/known-hosts && pcs host deauth later")  # It may become a remote node.
     admin.type("node1", "pcs cluster start --all", expect=("node1: Starting Cluster...", "node2: Starting Cluster..."))
     admin.type_until("node1", "corosync-cfgtool -s", expect=("^Local node ID 1", r"2:\s+connected"))
     admin.type_until("node1", "corosync-cmapctl | grep members", expect=r"runtime.members.2.status \(str\) = joined")

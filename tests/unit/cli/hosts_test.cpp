@@ -59,12 +59,10 @@ TEST(Hosts, OneThatLeavesIsStoppedBeforeItIsForgotten) {
   EXPECT_EQ(script->back(), "it's 3");
 }
 
-TEST(Hosts, AreRestoredOnlyWhereNothingRuns) {
-  const Strings steps = story(restore_cluster({"node1", "node2"}, {kConf}));
-  ASSERT_EQ(steps.size(), 5U);
-  EXPECT_THAT(steps[0], "node1 node2: check-stopped");
-  EXPECT_THAT(steps[1], "node1 node2: check-writable");
-  EXPECT_EQ(steps[3], "node1 node2: write corosync.conf");
+TEST(Hosts, KeepTheirConfigurationAsideBeforeARestore) {
+  EXPECT_THAT(story(restore_cluster({"node1", "node2"}, {kConf})),
+              ElementsAre("node1 node2: keep-cib-aside", "node1 node2: write corosync.conf",
+                          "node1 node2: end-procedure", ": "));
 }
 
 /// Everything that procedures ask for can be done, and asked for from another host.
@@ -73,7 +71,8 @@ TEST(Hosts, KnowAllOrders) {
   for (const Procedure& procedure :
        {set_up_cluster(hosts, {}, {.start = true, .enable = true}), stop_cluster(hosts),
         disable_cluster(hosts), start_alone("node1"), restore_cluster(hosts, {}),
-        remove_nodes({"node3"}, hosts, kConf, true), take_over(hosts, kConf)}) {
+        remove_nodes({"node3"}, hosts, kConf, true), take_over_checks(hosts), stop_pacemaker(hosts),
+        start_mainstay(hosts, kConf)}) {
     for (const HostStep& step : procedure) {
       const auto* const order = std::get_if<NodeCommand>(&step.action);
       if (order == nullptr || step.hosts.empty()) {

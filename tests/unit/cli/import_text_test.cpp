@@ -23,12 +23,12 @@ TEST(Import, SaysWhatWillBeOtherwise) {
   const auto findings = judge_import(cib, {}, LocalTime{});
   EXPECT_THAT(findings->differences, IsEmpty());
   EXPECT_THAT(findings->obstacles, IsEmpty());
-  cib_edit::must_apply(cib, cib_edit::set_properties(cib, {{"cluster-delay", "5s"}}, true));
+  cib_edit::must_apply(cib, cib_edit::set_properties(cib, {{"election-timeout", "5s"}}, true));
   cib_edit::must_apply(
       cib, cib_edit::create_bundle(cib, cib_edit::args("web container image=i"), false, false));
   const auto more = judge_import(cib, {{"ocf:x:y", "Agent 'ocf:x:y' is missing"}}, LocalTime{});
   EXPECT_THAT(more->differences,
-              Contains(HasSubstr("'cluster-delay' is accepted for compatibility")));
+              Contains(HasSubstr("'election-timeout' is accepted for compatibility")));
   EXPECT_THAT(more->obstacles, ElementsAre("Agent 'ocf:x:y' is missing"));
   EXPECT_THAT(
       import_text(cib, {"a", "b"}, *more),
@@ -48,10 +48,13 @@ TEST(Import, NamesSettingsOutsideTheCib) {
                   HasSubstr("OCF_ROOT in /f, line 5, has no effect, because mainstay")));
 }
 
-TEST(Import, StopsPacemakerOnlyInMaintenance) {
-  const cli::Procedure steps = cli::take_over({"a", "b"}, {"cib.xml", "/cib", 0600, "<cib/>"});
-  EXPECT_EQ(std::get<cli::NodeCommand>(steps[1].action).verb, "calm-pacemaker");
-  EXPECT_EQ(std::get<cli::NodeCommand>(steps[2].action).verb, "stop-pacemaker");
+TEST(Import, StopsPacemakerOnlyAfterEachHostHasSetMaintenanceMode) {
+  Strings steps;
+  for (const cli::HostStep& step : cli::stop_pacemaker({"a", "b"})) {
+    steps.push_back(join(step.hosts, " ") + ":" + std::get<cli::NodeCommand>(step.action).verb);
+  }
+  EXPECT_THAT(steps,
+              ElementsAre(":", "a:calm-pacemaker", "b:calm-pacemaker", "a b:stop-pacemaker"));
 }
 
 }  // namespace
