@@ -26,10 +26,13 @@ class Month:
     def live(self):
         switchover, restart = how_to.lines(self.guide.page, "Daily work")
         standby, unstandby, drill, reboot, stop, start = how_to.lines("administration.md", "Routine work")
+        if self.guide.refused:
+            self.service.type("node1", self.guide.refused, code=1)
         for title, work in (("switchover", lambda: self.switch_over(switchover)),
                             ("switchover back", lambda: self.switch_over(switchover)),
                             ("restart", lambda: self.on_primary(restart)),
                             ("standby and back", lambda: self.on_primary(standby, unstandby)),
+                            ("restart of mainstayd", self.restart_daemons),
                             ("default drills", lambda: self.on_primary(f"{drill} --yes")),
                             ("rolling reboot", lambda: self.reboot(f"{reboot} --yes")),
                             ("stop and start", lambda: self.on_primary(stop, start))):
@@ -62,6 +65,13 @@ class Month:
         old = self.service.primary()
         self.service.type(old, command)
         self.admin.claim(self.service.primary() != old, f"the service has left {old}")
+
+    def restart_daemons(self):
+        primary = self.service.primary()
+        for node in (primary, other(primary)):
+            self.service.type(node, "systemctl restart mainstayd")
+            self.service.await_redundancy()
+        self.admin.claim(self.service.primary() == primary, f"the service has stayed on {primary}")
 
     def reboot(self, command):
         """The test is the firmware of both nodes."""

@@ -20,6 +20,7 @@ class Guide:
     prepare: str = ""     # on each node, before the page's commands
     create: str = "true"  # creates the table; on the client, or with `requires_kernel` on the primary
     replicates: tuple = ()       # patterns in the output of "Check replication" when the replica is up to date
+    refused: str = ""            # a command that the page describes as refused
     has_replica: bool = True
     replica: str = ""                   # the resource that crashes on the other node, if it is not `resource`
     requires_kernel: bool = False       # the nodes are emulated machines
@@ -64,7 +65,7 @@ MARIADB = Guide(
     write=f'{SQL} "INSERT INTO shop.written VALUES ($n)"',
     read=f"{SQL} 'SELECT n FROM shop.written'",
     kill="kill -KILL $(ps -o ppid= $(cat /run/mysqld/mysqld.pid)) $(cat /run/mysqld/mysqld.pid)",
-    rejoin="Rejoin a failed primary", may_diverge=True)
+    rejoin="Rejoin a failed primary", may_diverge=True, refused="mainstay resource move db-clone --promoted")
 
 REDIS_CLIENT = "REDISCLI_AUTH=REDIS_PASSWORD redis-cli -h 192.168.56.30"
 REDIS = Guide(
