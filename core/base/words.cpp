@@ -33,11 +33,19 @@ Result<std::pair<std::string, std::string>> split_option(const std::string& toke
 
 Result<Options> parse_options(const Strings& tokens) {
   Options options;
+  const std::string* previous = nullptr;
   for (const std::string& token : tokens) {
     auto pair = split_option(token);
     if (!pair) {
-      return pair.error();
+      Error error = pair.error();
+      if (previous != nullptr && token.find('=') == std::string::npos) {
+        // The value is not repeated, because it may be a secret.
+        error.context += ". If it belongs to '" + previous->substr(0, previous->find('=')) +
+                         "', put the whole value in quotes";
+      }
+      return error;
     }
+    previous = &token;
     const auto [place, inserted] = options.insert(*pair);
     if (!inserted && place->second != pair->second) {
       return fail(Errc::invalid_input, "duplicate option '" + pair->first +

@@ -28,13 +28,19 @@ Result<Parts> read_parts(const Strings& args, const std::string& main) {
     }
     auto option = split_option(word);
     if (!option) {
-      return option.error();
+      Error error = option.error();
+      if (list == &parts.own && !parts.own.contains(main)) {
+        error.context +=
+            formatted(", as in {}={}", main, main == "path" ? "/PATH/OF/AGENT" : "VALUE");
+      }
+      return error;
     }
     if (list == &parts.own && option->first != "id" && option->first != "description" &&
         option->first != main) {
       return fail(Errc::invalid_input, "invalid option '" + option->first +
                                            "', allowed options are: 'description', 'id', '" + main +
-                                           "'");
+                                           "'. Write timeout and timestamp-format after 'meta', "
+                                           "and the agent's settings after 'options'");
     }
     list->insert(*option);
   }

@@ -6,6 +6,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
@@ -21,15 +22,21 @@ bool is_clone(const pugi::xml_node& element) {
 
 Error cannot_be_cloned(const std::string& id, const pugi::xml_node& resource) {
   const std::string_view parent = resource.parent().name();
+  const auto remedy = [](const pugi::xml_node& clone) {
+    return formatted(". To change the clone, run: mainstay resource meta {} NAME=VALUE",
+                     id_of(clone));
+  };
   if (is_clone(resource.parent())) {
-    return fail(Errc::conflict, "'" + id + "' is already a clone resource");
+    return fail(Errc::conflict,
+                "'" + id + "' is already a clone resource" + remedy(resource.parent()));
   }
   if (parent == "group") {
     return fail(Errc::conflict, "cannot clone '" + id + "': it is a member of the group '" +
                                     resource.parent().attribute("id").value() +
                                     "'. Clone the group instead");
   }
-  return fail(Errc::invalid_input, "'" + id + "' is not a primitive or a group");
+  return fail(Errc::invalid_input, "'" + id + "' is not a primitive or a group" +
+                                       (is_clone(resource) ? remedy(resource) : ""));
 }
 
 /// Names `after` wherever the constraint names `before`.
@@ -139,6 +146,12 @@ Result<CibChange> clone_resource(const cib::Document& cib, const CloneArguments&
   append_clone(scratch.root(), *id, resource, arguments.meta, arguments.promotable);
   CibChange change;
   change.warnings = doubts_about(cib::OptionOwner::resource, arguments.meta);
+  if (!change.warnings.empty()) {
+    change.warnings.push_back(
+        formatted("To correct an option of the new clone, run: mainstay resource meta {} "
+                  "NAME=VALUE. An empty value removes the option",
+                  *id));
+  }
   remove_element(change.edits, resource);
   cib::Edit edit;
   edit.path = "/cib/configuration/resources";

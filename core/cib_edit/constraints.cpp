@@ -57,7 +57,16 @@ Result<Pair> split_pair(const cib::Document& cib, const Strings& args, const std
   pair.right.id = *next++;
   pair.rest = Strings(next, args.end());
   if (!pair.left.qualifier.empty() && !is_qualifier(pair.left.qualifier)) {
-    return fail(Errc::invalid_input, "invalid argument '" + pair.left.qualifier + "': " + usage);
+    const bool follows_resource = !find_resource(cib, pair.left.qualifier).empty();
+    return fail(Errc::invalid_input,
+                formatted("invalid argument '{}': {}",
+                          follows_resource ? pair.left.id : pair.left.qualifier, usage));
+  }
+  if (std::ranges::count(pair.rest, between) > 0) {
+    return fail(Errc::invalid_input,
+                formatted("'{}' can appear only once. For more than two resources, run: mainstay "
+                          "constraint {} set RESOURCE…",
+                          between, between == "then" ? "order" : "colocation"));
   }
   for (const Side* side : {&pair.left, &pair.right}) {
     if (const Status fits = check_constrained(cib, side->id, force); !fits) {
@@ -204,10 +213,11 @@ Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool 
 }
 
 Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, bool force) {
-  auto pair = split_pair(cib, args, "with",
-                         "invalid colocation constraint. Usage: constraint colocation add [ROLE] "
-                         "RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]",
-                         is_role, force);
+  auto pair = split_pair(
+      cib, args, "with",
+      "invalid colocation constraint. Usage: constraint colocation add [ROLE] "
+      "RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]. The score -INFINITY keeps them apart",
+      is_role, force);
   if (!pair) {
     return pair.error();
   }

@@ -39,13 +39,18 @@ Status read_operations(const Strings& words, std::vector<OperationArguments>& op
                                            option->second + "'");
     }
   }
-  const bool is_whole =
-      !operations.empty() && std::none_of(operations.begin(), operations.end(),
-                                          [](const auto& each) { return each.options.empty(); });
-  return is_whole
-             ? Status(Done{})
-             : fail(Errc::invalid_input,
-                    "When using 'op' you must specify an operation name and at least one option");
+  const auto bare = std::find_if(operations.rbegin(), operations.rend(),
+                                 [](const auto& each) { return each.options.empty(); });
+  if (!operations.empty() && bare == operations.rend()) {
+    return Done{};
+  }
+  const std::string culprit =
+      operations.empty() ? "" : formatted(", but no NAME=VALUE follows '{}'", bare->name);
+  return fail(Errc::invalid_input,
+              formatted("When using 'op' you must specify an operation name and at least one "
+                        "option{}. Write each option without blanks, as in 'op monitor "
+                        "interval=30s timeout=20s'",
+                        culprit));
 }
 
 /// For a word that is correct in another place, or in another tool. Empty if it is none of these.

@@ -423,9 +423,9 @@ Strings parameter_complaints(const agent::AgentInfo& metadata, const Options& pa
                                unknown.size() == 1 ? "" : "s:", quoted_list(unknown), allowed));
   }
   if (!missing.empty()) {
-    errors.push_back(formatted("required resource option{} {} {} missing, {}",
+    errors.push_back(formatted("required resource option{} {} {} missing (add {}=VALUE)",
                                missing.size() == 1 ? "" : "s", quoted_list(missing),
-                               missing.size() == 1 ? "is" : "are", allowed));
+                               missing.size() == 1 ? "is" : "are", join(missing, "=VALUE ")));
   }
   return errors;
 }

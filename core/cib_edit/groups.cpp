@@ -74,9 +74,13 @@ Result<std::string> place_among(const pugi::xml_node& existing, const std::strin
 Status check_member(const cib::Document& cib, const std::string& id, const Strings& ids) {
   const pugi::xml_node primitive = find_resource(cib, id);
   if (!primitive || std::string_view(primitive.name()) != "primitive") {
-    return fail(Errc::not_found, primitive
-                                     ? "'" + id + "' is not a primitive"
-                                     : "bundle/clone/group/resource '" + id + "' does not exist");
+    return fail(Errc::not_found,
+                primitive
+                    ? "'" + id +
+                          "' is not a primitive, so it cannot be a member. To keep a resource with "
+                          "it, run: mainstay constraint colocation add RESOURCE with " +
+                          id
+                    : "bundle/clone/group/resource '" + id + "' does not exist");
   }
   if (primitive.parent() != section(cib, "resources") && !is_group(primitive.parent())) {
     return fail(Errc::conflict, "'" + id + "' is already in '" + id_of(primitive.parent()) + "'");

@@ -3,8 +3,9 @@
 
 #include <algorithm>
 #include <string_view>
-#include <tuple>
 #include <utility>
+
+#include <pugixml.hpp>
 
 #include "core/base/format.h"
 #include "core/base/nearest_word.h"
@@ -15,6 +16,39 @@ namespace mainstay::cib_edit {
 namespace {
 
 constexpr const char* kSuggestion = ". Did you mean ";
+
+bool is_only_for_clones(const std::string& name) {
+  const cib::Option* const option = cib::find_option(cib::OptionOwner::resource, name);
+  return option != nullptr && (option->text.starts_with("For clones") ||
+                               option->text.starts_with("For promotable clones"));
+}
+
+/// For a name that is valid in another place. `of_resource`: the command defines a resource.
+std::string proper_place(const std::string& name, const std::string& value, bool of_resource) {
+  const auto remedy = [&](const char* kind, const char* words) {
+    return formatted(": it is {}{}'{} {}={}'?", kind, kSuggestion, words, name, value);
+  };
+  const auto is_of = [&](cib::OptionOwner owner) {
+    return cib::find_option(owner, name) != nullptr && name != "name" && name != "id";
+  };
+  if (is_only_for_clones(name)) {
+    return remedy("a meta attribute of a clone", "mainstay resource meta CLONE");
+  }
+  if (is_of(cib::OptionOwner::resource)) {
+    return remedy("a meta attribute", of_resource ? "meta" : "mainstay resource defaults update");
+  }
+  if (is_of(cib::OptionOwner::operation)) {
+    return remedy("an option of an operation",
+                  of_resource ? "op monitor" : "mainstay resource op defaults update");
+  }
+  if (is_of(cib::OptionOwner::cluster)) {
+    return remedy("a cluster property", "mainstay property set");
+  }
+  if (is_of(cib::OptionOwner::node)) {
+    return remedy("a node attribute", "mainstay node attribute NODE");
+  }
+  return of_resource && name == "group" ? formatted("{}'--group {}'?", kSuggestion, value) : "";
+}
 
 std::string without_separators(const std::string& name) {
   std::string plain = lower_case(name);
@@ -83,14 +117,20 @@ std::string unknown_option_text(const std::string& what, const std::string& name
              : formatted("invalid {} '{}'{}'{}'?", what, name, kSuggestion, meant);
 }
 
+std::string unknown_option_text(cib::OptionOwner owner, const std::string& what,
+                                const std::string& name, const std::string& value) {
+  const std::string meant = likely_name(name, option_names(owner));
+  const std::string place = proper_place(name, value, owner != cib::OptionOwner::cluster);
+  // "maintenance" is a meta attribute, but as a property it stands for maintenance-mode.
+  return place.empty() || meant.starts_with(name)
+             ? unknown_option_text(what, name, option_names(owner))
+             : formatted("invalid {} '{}'{}", what, name, place);
+}
+
 std::string parameter_remedy(const std::string& name, const std::string& value,
                              const Strings& parameters) {
-  for (const auto& [owner, kind, keyword] :
-       {std::tuple(cib::OptionOwner::resource, "a meta attribute", "meta"),
-        std::tuple(cib::OptionOwner::operation, "an option of an operation", "op monitor")}) {
-    if (cib::find_option(owner, name) != nullptr && name != "name" && name != "id") {
-      return formatted(": it is {}{}'{} {}={}'?", kind, kSuggestion, keyword, name, value);
-    }
+  if (std::string place = proper_place(name, value, true); !place.empty()) {
+    return place;
   }
   if (const std::string meant = likely_name(name, parameters); !meant.empty()) {
     return formatted("{}'{}'?", kSuggestion, meant);
@@ -108,6 +148,20 @@ std::string parameter_remedy(const std::string& name, const std::string& value,
   const std::string meta = likely_name(name, usual);
   return meta.empty() ? ""
                       : formatted("{}the meta attribute? Write 'meta {}=VALUE'", kSuggestion, meta);
+}
+
+Strings misplaced_clone_options(const pugi::xml_node& resource, const Options& meta) {
+  pugi::xml_node clone = resource.parent();
+  clone = clone.name() == std::string_view("group") ? clone.parent() : clone;
+  Strings warnings;
+  for (const auto& [name, value] : meta) {
+    if (clone.name() == std::string_view("clone") && !value.empty() && is_only_for_clones(name)) {
+      warnings.push_back(formatted(
+          "'{0}' has no effect on '{1}'. Set it for the clone: mainstay resource meta {2} {0}={3}",
+          name, resource.attribute("id").value(), clone.attribute("id").value(), value));
+    }
+  }
+  return warnings;
 }
 
 std::string overridable_errors(const Strings& errors) {

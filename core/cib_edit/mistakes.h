@@ -5,7 +5,12 @@
 #include <string>
 
 #include "core/agent/agent_info.h"
+#include "core/cib/options.h"
 #include "core/cib_edit/words.h"
+
+namespace pugi {
+class xml_node;
+}
 
 namespace mainstay::cib_edit {
 
@@ -16,6 +21,10 @@ std::string likely_name(const std::string& typed, const Strings& known);
 /// "invalid WHAT 'x'. Did you mean 'y'?", or else pcs's message with all known names.
 std::string unknown_option_text(const std::string& what, const std::string& name,
                                 const Strings& known);
+
+/// The same for the options of `owner`. It also names the proper place of another owner's option.
+std::string unknown_option_text(cib::OptionOwner owner, const std::string& what,
+                                const std::string& name, const std::string& value);
 
 /// For a name that is not a parameter of the agent: where it belongs, or the parameter that was
 /// meant. Empty if there is no suggestion.
@@ -29,5 +38,7 @@ std::string overridable_errors(const Strings& errors);
 Strings doubtful_values(const agent::AgentInfo& metadata, const Options& parameters);
 /// A warning for each meta attribute that is a parameter of the agent.
 Strings misplaced_parameters(const agent::AgentInfo& metadata, const Options& meta);
+/// A warning for each meta attribute that belongs to the clone around the resource.
+Strings misplaced_clone_options(const pugi::xml_node& resource, const Options& meta);
 
 }  // namespace mainstay::cib_edit

@@ -24,9 +24,12 @@ constexpr const char* kCheckLevel = "OCF_CHECK_LEVEL";
 /// Mistyped names would be written and never run.
 Status check_operation(const OperationArguments& operation, bool force) {
   Strings errors = operation_errors(operation);
-  if (!force &&
-      !cib::is_one_of(operation.name, {"start", "stop", "monitor", "promote", "demote", "notify",
-                                       "migrate_to", "migrate_from", "reload", "reload-agent"})) {
+  if (!force && operation.name.find('=') != std::string::npos) {
+    errors.push_back(formatted("the name of the operation is missing. Did you mean 'monitor {}'?",
+                               operation.name));
+  } else if (!force && !cib::is_one_of(operation.name,
+                                       {"start", "stop", "monitor", "promote", "demote", "notify",
+                                        "migrate_to", "migrate_from", "reload", "reload-agent"})) {
     errors.push_back(
         formatted("'{}' is not a valid operation name value: the cluster never runs this "
                   "operation, use --force to override",
@@ -48,7 +51,8 @@ Status check_intervals(const std::string& resource, const std::vector<pugi::xml_
   for (const OperationArguments& operation : fresh) {
     if (!is_free(operation.name, interval_of(operation))) {
       return fail(Errc::already_exists,
-                  formatted("operation {} with interval {} already specified for {}",
+                  formatted("operation {0} with interval {1} already specified for {2}. To change "
+                            "it, run: mainstay resource update {2} op {0} interval={1} NAME=VALUE",
                             operation.name, interval_of(operation), resource));
     }
   }
@@ -95,8 +99,8 @@ Strings operation_errors(const OperationArguments& operation) {
   for (const auto& [name, value] : operation.options) {
     const cib::Option* const option = cib::find_option(cib::OptionOwner::operation, name);
     const std::string problem = option == nullptr
-                                    ? unknown_option_text("resource operation option", name,
-                                                          option_names(cib::OptionOwner::operation))
+                                    ? unknown_option_text(cib::OptionOwner::operation,
+                                                          "resource operation option", name, value)
                                     : value_error(*option, name, value);
     if (!problem.empty()) {
       errors.push_back(problem);
@@ -210,7 +214,10 @@ Result<CibChange> remove_operation(const cib::Document& cib, const std::string& 
     return no_such_resource(id);
   }
   CibChange change;
+  Strings present;
   for (const pugi::xml_node op : primitive.child("operations").children("op")) {
+    present.push_back(formatted("{} interval={}", op.attribute("name").value(),
+                                op.attribute("interval").value()));
     const bool fits =
         std::all_of(operation.options.begin(), operation.options.end(), [&](const auto& option) {
           return option.second == op.attribute(option.first.c_str()).value();
@@ -221,7 +228,8 @@ Result<CibChange> remove_operation(const cib::Document& cib, const std::string& 
   }
   if (change.edits.empty()) {
     return fail(Errc::not_found,
-                "Unable to find operation matching: " + operation.name + " of " + id);
+                formatted("Unable to find operation matching: {} of {}. It has {}", operation.name,
+                          id, present.empty() ? "none" : quoted_list(present)));
   }
   return change;
 }

@@ -161,8 +161,10 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
       change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
     }
   }
-  const Strings doubts = doubts_about(cib::OptionOwner::resource, arguments.meta);
-  change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
+  for (const Strings& doubts : {doubts_about(cib::OptionOwner::resource, arguments.meta),
+                                misplaced_clone_options(primitive, arguments.meta)}) {
+    change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
+  }
   if (const Status possible =
           update_operations(change, cib, primitive, arguments.operations, arguments.force);
       !possible) {
@@ -186,6 +188,8 @@ Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const O
     if (!resource) {
       return fail(Errc::not_found, "unable to find a resource/clone/group: " + id);
     }
+    const Strings misplaced = misplaced_clone_options(resource, values);
+    change.warnings.insert(change.warnings.end(), misplaced.begin(), misplaced.end());
     set_nvpairs(change.edits, cib, resource, "meta_attributes", id + "-meta_attributes", values);
     change.expected.push_back({id});
   }

@@ -301,7 +301,10 @@ class Parser {
     }
     if (next_ == tokens_.size() || !is_comparison(peek(1))) {
       ++next_;
-      return unexpected();
+      Error error = unexpected();
+      error.context +=
+          ". Write ATTRIBUTE lt|lte|gt|gte|eq|ne VALUE, or defined|not_defined ATTRIBUTE";
+      return error;
     }
     const std::string name = take();
     Rule rule{.element = "expression", .attributes = {{"operation", take()}, {"attribute", name}}};

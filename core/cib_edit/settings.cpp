@@ -27,8 +27,8 @@ Result<CibChange> set_properties(const cib::Document& cib, const Options& values
         errors.push_back(problem);
       }
     } else if (!value.empty() || property(cib, name).empty()) {  // whatever is there may be removed
-      errors.push_back(unknown_option_text("cluster property option", name,
-                                           option_names(cib::OptionOwner::cluster)));
+      errors.push_back(
+          unknown_option_text(cib::OptionOwner::cluster, "cluster property option", name, value));
     }
   }
   if (!errors.empty() && !force) {
@@ -49,6 +49,14 @@ Result<CibChange> unset_properties(const cib::Document& cib, const Strings& name
       unset.push_back(name);
     } else {
       values[name] = "";
+    }
+  }
+  for (const std::string& name : unset) {
+    if (const std::size_t equals = name.find('='); equals != std::string::npos && !force) {
+      return fail(
+          Errc::invalid_input,
+          formatted("'{}' is not a name. To remove the property, run: mainstay property unset {}",
+                    name, name.substr(0, equals)));
     }
   }
   if (!unset.empty() && !force) {

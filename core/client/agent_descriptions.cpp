@@ -33,7 +33,12 @@ std::string agent_suggestion(const std::string& type, const Strings& agents) {
   for (const std::string& agent : agents) {
     types.push_back(agent.substr(agent.rfind(':') + 1));
   }
-  const std::string nearest = nearest_word(type, types);
+  // fence_ipmi stands for fence_ipmilan, although fence_ibmz differs in fewer letters.
+  Strings completions = types;
+  std::erase_if(completions, [&](const std::string& each) { return !each.starts_with(type); });
+  const std::string nearest = completions.empty() || type.size() < 4
+                                  ? nearest_word(type, types)
+                                  : std::ranges::min(completions, {}, &std::string::size);
   const auto full = std::ranges::find(types, nearest) - types.begin();
   return nearest.empty()
              ? ""

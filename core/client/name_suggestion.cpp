@@ -21,11 +21,25 @@ void add_resource_ids(Strings& ids, const pugi::xml_node& parent) {
   }
 }
 
+/// For the ID of an element that is not a resource.
+std::string kind_of_id(const std::string& id, const pugi::xml_node& element) {
+  const std::string_view tag = element.name();
+  const char* const removal = tag == "op"      ? "resource op remove"
+                              : tag == "tag"   ? "tag delete"
+                              : tag == "alert" ? "alert delete"
+                              : element.parent().name() == std::string_view("constraints")
+                                  ? "constraint delete"
+                                  : nullptr;
+  return formatted("'{}' is the ID of an element <{}>", id, tag) +
+         (removal == nullptr ? "" : formatted(". To remove it, run: mainstay {} {}", removal, id));
+}
+
 }  // namespace
 
 Strings missing_names(const Error& error, const Strings& args) {
   Strings missing;
-  for (const std::string& word : args) {
+  for (const std::string& argument : args) {
+    const std::string word = argument.substr(0, argument.find('='));  // as in NODE=SCORE
     // The errors that imitate pcs name the object in one of these two ways.
     const bool is_named = error.context.find("'" + word + "'") != std::string::npos ||
                           error.context.ends_with(": " + word);
@@ -45,10 +59,19 @@ std::string name_suggestion(const Strings& missing, const cib::Document& cib,
     if (word.find(',') != std::string::npos) {
       return "Separate the names with blanks instead of commas";
     }
+    if (const std::size_t colon = word.find(':');
+        colon != std::string::npos && command.starts_with("constraint") &&
+        std::ranges::count(known, word.substr(0, colon)) > 0) {
+      return std::ranges::count(nodes, word.substr(0, colon)) > 0
+                 ? formatted("Write the score as {}={}", word.substr(0, colon),
+                             word.substr(colon + 1))
+                 : formatted("Write the role or action before the resource: {} {}",
+                             word.substr(colon + 1), word.substr(0, colon));
+    }
     if (std::ranges::count(nodes, word) > 0 && command.starts_with("constraint")) {
       return formatted(
           "'{0}' is a node. To place a resource, run: mainstay constraint location ID "
-          "prefers|avoids {0}",
+          "prefers|avoids {0}[=SCORE]",
           word);
     }
     if (std::ranges::count(nodes, word) > 0) {
@@ -64,7 +87,15 @@ std::string name_suggestion(const Strings& missing, const cib::Document& cib,
       if (command.starts_with("node") || command.starts_with("cluster")) {
         return formatted("{}. To stop it, run: mainstay resource disable {}", kind, word);
       }
-      return kind;
+      if (command == "resource ungroup" && resource.name() == std::string_view("clone")) {
+        return formatted("{}. To undo the cloning, run: mainstay resource unclone {}", kind, word);
+      }
+      return formatted("{}. To see its configuration, run: mainstay resource config {}", kind,
+                       word);
+    }
+    const auto is_named = [&](const pugi::xml_node& node) { return cib_edit::id_of(node) == word; };
+    if (const pugi::xml_node other = cib.root().child("configuration").find_node(is_named)) {
+      return kind_of_id(word, other);
     }
     if (const std::string nearest = nearest_word(word, known); !nearest.empty()) {
       return "Did you mean '" + nearest + "'?";

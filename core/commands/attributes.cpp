@@ -58,6 +58,10 @@ Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandAr
                                          request.value_of("name")));
   }
   if (args.size() == 1) {
+    if (section != cib_edit::AttributePlace::Section::capacity &&
+        std::ranges::count(cib_edit::all_node_names(at.cib), args[0]) == 0) {
+      print_warning(formatted("'{}' is not a node. To show all nodes, omit it", args[0]));
+    }
     return CommandResult(attributes_text(at.cib, section, args, request.value_of("name")));
   }
   if (section == cib_edit::AttributePlace::Section::capacity &&

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/base/format.h"
+#include "core/commands/commands.h"
 
 namespace mainstay::cli {
 namespace {
@@ -34,6 +35,8 @@ constexpr auto kHints = std::to_array<Hint>({
     {"resource", "rm,destroy", "delete a resource", "resource delete ID"},
     {"resource", "set,edit,modify,change,param", "change a resource",
      "resource update ID NAME=VALUE"},
+    {"resource op", "update,set,edit,modify,change", "change an operation",
+     "resource update ID op OPERATION NAME=VALUE"},
     {"resource", "unban,unmove,unmigrate", "remove a ban or a move", "resource clear ID"},
     {"resource", "remove-group,add-group,groups", "change a group",
      "resource group add|remove GROUP ID…"},
@@ -69,6 +72,11 @@ constexpr auto kHints = std::to_array<Hint>({
     {"constraint", "add,create", "create a constraint", "constraint location|colocation|order …"},
 });
 
+/// Each list has words that users exchange, the most usual command first.
+constexpr std::array kSynonyms = {
+    "create,add,new,set,define", "delete,remove,rm,del,destroy,drop,unset",
+    "config,status,show,list,ls,get,print,view,info", "update,set,edit,modify,change"};
+
 bool lists(std::string_view list, std::string_view word) {
   while (!list.empty()) {
     if (take_until(list, ',') == word) {
@@ -92,6 +100,28 @@ std::string command_hint(const Strings& group, const std::string& word) {
     return "To set a property, run: mainstay property set NAME=VALUE";
   }
   return "";
+}
+
+std::string synonym_in(const Strings& group, const std::string& word) {
+  const Strings names = command_names(group);
+  for (const std::string_view synonyms : kSynonyms) {
+    for (auto rest = lists(synonyms, word) ? synonyms : ""; !rest.empty();) {
+      if (std::string name(take_until(rest, ',')); std::ranges::count(names, name) > 0) {
+        return name;
+      }
+    }
+  }
+  return "";
+}
+
+Strings command_names(const Strings& group) {
+  Strings names;
+  for (const Command& command : group.empty() ? commands() : command_at(group).commands) {
+    if (!command.unlisted) {
+      names.push_back(names_of(command).front());
+    }
+  }
+  return names;
 }
 
 }  // namespace mainstay::cli

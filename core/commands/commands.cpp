@@ -88,7 +88,7 @@ const Command& command_at(const Strings& path) {
                                    [&](const Command& each) { return is_called(each, word); });
     MAINSTAY_CHECK(next != level.end());
     found = &*next;
-    level = next->commands;
+    level = next->commands.empty() ? next->verbs : next->commands;
   }
   MAINSTAY_CHECK(found != nullptr);
   return *found;

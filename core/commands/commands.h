@@ -8,7 +8,7 @@ namespace mainstay::cli {
 
 CommandList commands();
 
-/// {"resource", "ban"}: there must be such a command.
+/// {"resource", "ban"}: there must be such a command or verb.
 const Command& command_at(const Strings& path);
 /// Runs another command as a step of one's own. Its handler must be effectful.
 int run_command(const Strings& path, const Invocation& invocation);

@@ -149,7 +149,30 @@ Strings shown_examples(const Command& command, const Strings& path) {
   return lines;
 }
 
+std::string usage_text(const Command& command, const Strings& path) {
+  Strings usage;
+  add_usage(command, path, usage);
+  std::string text;
+  for (const std::string& line : usage) {
+    text += wrap_after(text.empty() ? "Usage: " : "       ", line, 11);
+  }
+  return text;
+}
+
 }  // namespace
+
+std::string syntax_text(const Strings& path) {
+  constexpr std::size_t kMaxExamples = 4;
+  const Command& command = command_at(path);
+  std::string text = usage_text(command, path);
+  Strings examples = shown_examples(command, path);
+  examples.resize(std::min(examples.size(), kMaxExamples));
+  for (const std::string& example : examples) {
+    text += formatted("Example: {}\n", example);
+  }
+  text.resize(text.size() - (text.empty() ? 0 : 1));
+  return text;
+}
 
 Strings examples_of(const Command& command, const Strings& path) {
   Strings lines = split_at(command.example, '\n');
@@ -168,12 +191,7 @@ std::string help_text(const Strings& path) {
       .commands = commands()};
   const Command& command = path.empty() ? program : command_at(path);
 
-  Strings usage;
-  add_usage(command, path, usage);
-  std::string text;
-  for (const std::string& line : usage) {
-    text += wrap_after(text.empty() ? "Usage: " : "       ", line, 11);
-  }
+  std::string text = usage_text(command, path);
   const Strings description = split_at(command.text, '\n');
   for (std::size_t i = 0; i < description.size(); ++i) {
     text += (i < 2 ? "\n" : "") + wrap_after("", description[i] + (i == 0 ? "." : ""), 0);

@@ -20,6 +20,10 @@ inline constexpr OptionSpec kWaitOption{
 /// The lines of a command's examples that use it under `path`. Several groups may share a command.
 Strings examples_of(const Command& command, const Strings& path);
 
+/// The synopsis and a few examples of the command at `path`, for a user who has mistyped it. Like
+/// an error, it does not end with a newline.
+std::string syntax_text(const Strings& path);
+
 /// Synopsis, description, subcommands, options and examples of the command at `path`, which must
 /// exist. An empty path gives the help of the program.
 std::string help_text(const Strings& path);

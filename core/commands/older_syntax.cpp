@@ -166,9 +166,10 @@ bool needs_next_argument(CommandList chosen, const std::string& option) {
   return option.end() - letter == 1;
 }
 
-/// "-10" and "-INFINITY" are scores.
+/// "-10" and "-INFINITY" are scores. So is crmsh's "-inf", for which the command names the remedy.
 bool is_option(const std::string& argument) {
-  return argument.size() > 1 && argument[0] == '-' && !cib::fits(cib::ValueKind::count, argument);
+  return argument.size() > 1 && argument[0] == '-' && !cib::fits(cib::ValueKind::count, argument) &&
+         !lower_case(argument).starts_with("-inf");
 }
 
 /// The arguments of a command line, each kind in the order in which it was typed.

@@ -208,16 +208,42 @@ int run(const Choice& choice) {
                  builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
 }
 
-/// The suggestion is a line of its own, so that the error keeps the wording of pcs.
-void suggest_name(const Invocation& invocation, const std::string& command) {
-  const Strings missing = missing_names(last_printed_error(), invocation.args);
-  if (missing.empty()) {
-    return;
+std::string suggested_name(const Choice& choice) {
+  const Strings missing = missing_names(last_printed_error(), choice.invocation.args);
+  const auto snapshot = missing.empty() ? Error{} : choice.invocation.cib().load();
+  return snapshot ? name_suggestion(missing, snapshot->cib, choice.path) : "";
+}
+
+/// Whether the error is about the arguments, and names no remedy.
+bool calls_for_syntax(const Choice& choice, int exit_code) {
+  const Error& error = last_printed_error();
+  const auto mentions = [&](const std::string& text) {
+    return error.context.find(text) != std::string::npos;
+  };
+  const bool is_about_input = error.code == Errc::invalid_input || error.code == Errc::not_found ||
+                              error.code == Errc::already_exists;
+  const bool quotes_argument =
+      std::ranges::any_of(choice.invocation.args, [&](const std::string& word) {
+        return mentions(word + "'") || mentions("'" + word.substr(0, word.find('=')) + "'");
+      });
+  return (exit_code == kBadUsage || (is_about_input && quotes_argument)) &&
+         !choice.command->unlisted && !is_remote_session() &&
+         std::ranges::none_of(std::array{"you mean", "run: ", "Usage:"}, mentions);
+}
+
+/// The advice has lines of its own, so that the error keeps the wording of pcs.
+void advise(const Choice& choice, int exit_code) {
+  const bool has_remedy = last_printed_error().context.find("run: ") != std::string::npos;
+  const std::string name = exit_code == kFailed && !has_remedy ? suggested_name(choice) : "";
+  if (!name.empty()) {
+    print_notice(name);
   }
-  if (const auto snapshot = invocation.cib().load()) {
-    if (const std::string line = name_suggestion(missing, snapshot->cib, command); !line.empty()) {
-      print_notice(line);
+  if (!name.starts_with("Did you mean") && calls_for_syntax(choice, exit_code)) {
+    Strings path;
+    for (std::string_view rest = choice.path; !rest.empty();) {
+      path.emplace_back(take_until(rest, ' '));
     }
+    print_notice(syntax_text(path));
   }
 }
 
@@ -231,13 +257,19 @@ std::string explained(const CommandLine::Stop& stop, const Strings& arguments) {
     if (const std::string hint = command_hint(stop.command, word); !hint.empty()) {
       return formatted("{}. {}", unknown, hint);
     }
-    return stop.fault == unknown && stop.command == Strings{"status"}
-               ? formatted("{}. To see one resource, run: mainstay resource status {}", unknown,
-                           word)
-               : stop.fault;
+    if (stop.fault == unknown && stop.command == Strings{"status"}) {
+      return formatted("{}. To see one resource, run: mainstay resource status {}", unknown, word);
+    }
+    if (const std::string meant = synonym_in(stop.command, word); !meant.empty()) {
+      Strings path = stop.command;
+      path.push_back(meant);
+      return formatted("{}; did you mean '{}'?\n{}", unknown, meant, syntax_text(path));
+    }
+    return stop.fault == unknown ? formatted("{}. The commands are: {}", unknown,
+                                             join(command_names(stop.command), ", "))
+                                 : stop.fault;
   }
-  const std::string help = stop.command.empty() ? "" : help_text(stop.command);
-  return help.empty() ? stop.fault : stop.fault + "\n" + help.substr(0, help.find("\n\n"));
+  return stop.command.empty() ? stop.fault : stop.fault + "\n" + syntax_text(stop.command);
 }
 
 /// Only root can read the known hosts, and only these commands change them.
@@ -299,8 +331,8 @@ int run_command_line(int argc, char** argv) {
   }
   const int exit_code = run(choice);
   update_pcsd_files(choice);
-  if (exit_code == kFailed) {
-    suggest_name(choice.invocation, choice.path);
+  if (exit_code == kFailed || exit_code == kBadUsage) {
+    advise(choice, exit_code);
   }
   return exit_code;
 }

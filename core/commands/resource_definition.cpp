@@ -88,7 +88,12 @@ int create_resource(const Invocation& invocation) {
   arguments->disabled = invocation.has("disabled");
   arguments->no_default_ops = invocation.has("no-default-ops");
   arguments->force = invocation.force;
-  const auto name = invocation.agents().complete(arguments->agent);
+  auto name = invocation.agents().complete(arguments->agent);
+  if (!name && arguments->id.find(':') != std::string::npos) {
+    name = fail(Errc::not_found,
+                formatted("Unable to find agent '{0}'. Write the ID before the agent: {0} {1}",
+                          arguments->agent, arguments->id));
+  }
   const auto host =
       name ? start_validation_host(invocation, *name, arguments->parameters) : nullptr;
   UnitActivation unit(name && !invocation.cib().is_file() ? *name : model::AgentName());
@@ -138,6 +143,9 @@ int update_resource(const Invocation& invocation) {
   Strings args = invocation.args;
   if (args.size() < 2) {
     return print_usage_error("'resource update' requires a resource ID and at least one change");
+  }
+  if (args.front().find('=') != std::string::npos) {
+    return print_usage_error("'resource update' requires the resource ID before the changes");
   }
   args.insert(args.begin() + 1, "-");
   auto arguments = cib_edit::parse_create(args);

@@ -74,8 +74,11 @@ TEST_F(Clones, RefusesWhatCannotBeCloned) {
   EXPECT_EQ(clone("Nowhere").error().context, "unable to find group or resource: Nowhere");
   EXPECT_EQ(clone("VIP VIP").error().context, "'VIP' already exists");
   must_apply(cib_, clone("VIP"));
-  EXPECT_EQ(clone("VIP").error().context, "'VIP' is already a clone resource");
-  EXPECT_EQ(clone("VIP-clone").error().context, "'VIP-clone' is not a primitive or a group");
+  const std::string remedy =
+      ". To change the clone, run: mainstay resource meta VIP-clone NAME=VALUE";
+  EXPECT_EQ(clone("VIP").error().context, "'VIP' is already a clone resource" + remedy);
+  EXPECT_EQ(clone("VIP-clone").error().context,
+            "'VIP-clone' is not a primitive or a group" + remedy);
   EXPECT_EQ(unclone(two_nodes(), "VIP").error().context, "could not find resource: VIP");
 }
 

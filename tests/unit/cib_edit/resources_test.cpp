@@ -67,8 +67,7 @@ TEST(ResourceCreate, NamesAMissingParameter) {
   const auto change = create(cib, "VIP ocf:heartbeat:IPaddr2 nic=eth0");
   ASSERT_FALSE(change);
   EXPECT_EQ(change.error().context,
-            "required resource option 'ip' is missing, allowed options are: 'cidr_netmask', 'ip', "
-            "'nic', use --force to override");
+            "required resource option 'ip' is missing (add ip=VALUE), use --force to override");
 }
 
 TEST(ResourceCreate, ForceStoresWhatTheMetaDataDoesNotKnowAndWarns) {

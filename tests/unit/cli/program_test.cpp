@@ -86,7 +86,8 @@ TEST_F(Program, ReportsAnErrorWithItsCode) {
   EXPECT_EQ(run({"stonith", "delete", "none"}), kFailed);
   ASSERT_TRUE(output.report.error);
   EXPECT_EQ(output.report.error->code, Errc::not_found);
-  EXPECT_EQ(output.report.error->context, "Stonith resource 'none' does not exist");
+  EXPECT_THAT(output.report.error->context,
+              testing::StartsWith("Stonith resource 'none' does not exist\n"));
 }
 
 TEST_F(Program, SuggestsACommandAndPointsToTheHelp) {
@@ -103,6 +104,28 @@ TEST_F(Program, SuggestsAResourceAfterTheErrorOfPcs) {
   ASSERT_TRUE(output.report.error);
   EXPECT_EQ(output.report.error->context,
             "bundle/clone/group/resource/tag 'web' does not exist\nDid you mean 'Web'?");
+}
+
+TEST_F(Program, SuggestsACommandOfSimilarMeaningWithItsSyntax) {
+  EXPECT_EQ(run({"tag", "add", "web", "Web"}), kBadUsage);
+  ASSERT_TRUE(output.report.error);
+  EXPECT_THAT(output.report.error->context,
+              testing::HasSubstr("did you mean 'create'?\nUsage: mainstay tag create "));
+}
+
+TEST_F(Program, ShowsTheSyntaxAfterAnErrorWithoutRemedy) {
+  EXPECT_EQ(run({"stonith", "level", "add", "node1", "1", "ipmi"}), kFailed);
+  ASSERT_TRUE(output.report.error);
+  EXPECT_THAT(output.report.error->context,
+              testing::HasSubstr("\nExample: mainstay stonith level add 1 "));
+}
+
+TEST_F(Program, WarnsOfACloneOptionOnAnInstance) {
+  use_running_cluster();
+  ASSERT_EQ(run({"resource", "clone", "Web"}), kDone);
+  EXPECT_EQ(run({"resource", "meta", "Web", "clone-max=1"}), kDone);
+  EXPECT_THAT(output.report.warnings,
+              testing::Contains(testing::HasSubstr("resource meta Web-clone clone-max=1")));
 }
 
 TEST_F(Program, SuggestsANode) {
