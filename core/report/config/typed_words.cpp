@@ -2,22 +2,12 @@
 #include "core/report/config/typed_words.h"
 
 #include <algorithm>
-#include <cctype>
 
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/shell_quote.h"
 
 namespace mainstay::report {
-
-std::string typed(const std::string& word) {
-  const bool is_plain = !word.empty() && std::all_of(word.begin(), word.end(), [](unsigned char c) {
-    return std::isalnum(c) != 0 ||
-           std::string_view("-_./:=,%+@").find(static_cast<char>(c)) != std::string_view::npos;
-  });
-  return is_plain ? word : shell_quote(word);
-}
 
 std::string typed_attributes(const pugi::xml_node& element,
                              std::initializer_list<std::string_view> without) {

@@ -6,14 +6,13 @@
 #include <string>
 #include <string_view>
 
+#include "core/report/shell_word.h"
+
 namespace pugi {
 class xml_node;
 }
 
 namespace mainstay::report {
-
-/// As one word for a shell.
-std::string typed(const std::string& word);
 
 /// " NAME=VALUE…" of an element's attributes but some, and of all its sets with that tag.
 std::string typed_attributes(const pugi::xml_node& element,

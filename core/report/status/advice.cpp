@@ -12,6 +12,7 @@
 #include "core/base/format.h"
 #include "core/model/operation_codes.h"
 #include "core/report/name_list.h"
+#include "core/report/shell_word.h"
 #include "core/report/status/procedure_advice.h"
 
 namespace mainstay::report {
@@ -291,7 +292,11 @@ void add_degradations(const StatusView& view, std::vector<Advice>& all) {
 }  // namespace
 
 std::string Advice::sentence() const {
-  return text + (command.empty() ? "" : ": mainstay " + join(command, " "));
+  std::string line = command.empty() ? text : text + ": mainstay";
+  for (const std::string& word : command) {
+    line += " " + typed(word);
+  }
+  return line;
 }
 
 std::vector<Advice> advice(const StatusView& view) {

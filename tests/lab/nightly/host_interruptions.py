@@ -37,6 +37,7 @@ class Interrupter:
         self.lab, self.admin, self.cause = lab, admin, cause
         lab.boot_all()
         files.write(lab.hosts[RUNNER].root, "/usr/local/bin/ssh", SSH, 0o755)
+        files.write(lab.hosts[RUNNER].root, "/root/save-code", '#!/bin/sh\necho "$EXIT_STATUS" >/run/code\n', 0o755)
         web_cluster.create(admin, NODES, "--start")
         admin.type(OBSERVER, f"mainstay resource move Site {OBSERVER} --wait=90")
 
@@ -44,7 +45,7 @@ class Interrupter:
         """Interrupts the command at that request, and completes it as `status` recommends. Returns whether it was the last request."""
         admin = self.admin
         admin.type(RUNNER, f"rm -f /run/requests /run/held-verb /run/code; echo {step} >/run/held-request; systemd-run --quiet --collect "
-                           f"--unit=procedure -p 'ExecStopPost=/bin/sh -c \"echo $$EXIT_STATUS >/run/code\"' mainstay {command}")
+                           f"--unit=procedure -p ExecStopPost=/root/save-code mainstay {command}")
         verb = admin.type_until(RUNNER, "cat /run/held-verb", expect=r"\w").out.strip()
         admin.chapter(f"{self.cause} at request {step} ({verb}) of '{command}'")
         admin.type(OBSERVER, "mainstay status", code=None, expect="The command '.*' (is in progress on|was started on) " + RUNNER)
