@@ -19,6 +19,8 @@
 #include "core/base/clock.h"
 #include "core/base/format.h"
 #include "core/base/process.h"
+#include "core/base/read_file.h"
+#include "core/base/saved_state.h"
 #include "core/ipc/daemon_client.h"
 #include "core/metrics/families.h"
 #include "core/report/status/mon_view.h"
@@ -63,6 +65,11 @@ Status add_cluster(metrics::Exposition& to) {
   to.append(counters->detail);
   const std::string xml =
       report::mon_legacy_xml(*view, {.sections = report::Sections::usual(true)});
+  constexpr std::size_t kMaxRecordSize = 256UL * 1024;
+  const auto record = read_file(RebootState::kProcedureRecord, kMaxRecordSize);
+  if (const auto unfinished = report::parse_procedure_record(record.value_or(""))) {
+    view->unfinished = *unfinished;
+  }
   report::assess_health(*view, at);
   metrics::add_health(to, *view);
   return metrics::add_pacemaker(to, xml, at.cib);

@@ -163,7 +163,7 @@ def diagnose_resources(lab, admin):
 
     admin.chapter("A resource moved unexpectedly")
     check(admin, TROUBLESHOOTING, "A resource moved unexpectedly",
-          r"Web: (Move|Recover) \(node1 -> node2\)", "-INFINITY", "root: .*migration-threshold")
+          r"Web: monitor failed on node1(.*\n)+.*Web started on node2", "-INFINITY", "root: .*migration-threshold")
     admin.type("node1", "mainstay resource cleanup Web")
     move_to(admin, "node1")
 
@@ -275,14 +275,11 @@ def set_up_without_ssh(lab, admin):
             admin.type(name, with_password(line))
     admin.type("node2", "curl -sk https://node1:2224/", expect="<title>mainstay</title>")
 
-    admin.chapter("The setup drops a known host that is not a node, and prints the command that restores it")
+    admin.chapter("The setup keeps a known host that is not a node")
     authenticate, set_up, other_port = typed_lines(REMOTE, "Authenticating with a password")
     admin.type("node1", with_password(authenticate), expect=("node1: Authorized", "node2: Authorized"))
     admin.type("node1", with_password("mainstay host auth outsider addr=192.168.56.3"))
-    notice = r"Host 'outsider' is not a node of this cluster and was removed .* run: (mainstay host auth outsider addr=192\.168\.56\.3\S*)$"
-    output = admin.type("node1", set_up, expect=notice, reject="Host 'node[12]' is not").out
-    admin.type("node1", "mainstay status pcsd outsider", code=None, reject="outsider: Online")
-    admin.type("node1", with_password(re.search(notice, output, re.M).group(1)))
+    admin.type("node1", set_up, reject="was removed from the known hosts")
     admin.type("node1", "mainstay status pcsd outsider", expect="outsider: Online")
     admin.type("node2", "mainstay cluster start --all --wait", expect="node1: Started")
     admin.configure_fencing(["node1", "node2"])
@@ -451,9 +448,13 @@ def test_alerts_and_metrics(lab, admin):
     admin.type_until("node1", "cat /var/lib/mails", expect=("^From: cluster@example.com", "^To: admin@example.com", "'start' for 'Web'"))
 
     admin.chapter("Metrics")
-    enable, scrape, expression = typed_lines(MONITORING, "Metrics")
+    enable, scrape = typed_lines(MONITORING, "Metrics")
     admin.type("node1", enable)
-    admin.type_until("node1", scrape, expect=[rf'^{name}{{.*resource="Web"' for name in re.findall(r"mainstay_\w+", expression)])
+    admin.type_until("node1", scrape, expect=('^mainstay_resource_down{resource="Web"} 0$', "^mainstay_health 0$"))
+    record = '{"subject": "config restore", "command": ["config", "restore", "a b"], "node": "node1", "saved": ""}'
+    files.write(host.root, "/root/record", record)
+    admin.type("node1", "cp /root/record /var/lib/mainstay/unfinished-command && mainstay status", expect="mainstay config restore 'a b'$")
+    admin.type("node1", scrape, expect="^mainstay_health 1$")
 
 
 def test_fence_devices(lab, admin):

@@ -12,7 +12,7 @@ import pytest
 from harness import bmc, web_cluster
 from harness.files import write
 from harness.process import call
-from scenarios.upgrade import PREVIOUS_RELEASE, released_debs
+from scenarios.upgrade import released_debs
 
 NODES = ["node1", "node2", "node3"]
 BLOCK = "INPUT -p udp --dport 5405 -j DROP"
@@ -85,7 +85,8 @@ def test_before_setup(lab, admin):
     expect(findings(admin, two_links))
     planted("node1", "ip6tables -A INPUT -p udp --dport 5406 -j DROP", "ip6tables -F",
             ("ports", "error", "node1", r"node2 .*node3 .*UDP port 5406 \(link 1\)"), arguments=two_links)
-    planted("node2", "systemd-run --unit=squatter --socket-property=ListenDatagram=5405 sleep 600", "systemctl stop 'squatter.*'",
+    planted("node2", "systemd-run --unit=squatter --socket-property=ListenDatagram=5405 sleep 600",
+            "systemctl stop squatter.socket && systemctl stop 'squatter.*'",
             ("ports", "error", "node2", "other than corosync uses UDP port 5405"))
 
     admin.chapter("Names")
@@ -115,7 +116,7 @@ def test_before_setup(lab, admin):
 @pytest.mark.hosts(*NODES)
 def test_older_release(lab, admin, pytestconfig):
     for node in NODES[1:]:
-        for deb in released_debs(f"{pytestconfig.option.released}/{PREVIOUS_RELEASE}"):
+        for deb in released_debs(f"{pytestconfig.option.released}/0.2.0"):  # It has no `check`.
             shutil.copy(deb, f"{lab.hosts[node].root}/root/{os.path.basename(deb)}")
     lab.boot_all()
     for node in NODES[1:]:
