@@ -34,6 +34,22 @@ std::string kind_of_id(const std::string& id, const pugi::xml_node& element) {
          (removal == nullptr ? "" : formatted(". To remove it, run: mainstay {} {}", removal, id));
 }
 
+/// For a resource that is named where the command requires something else.
+std::string kind_of_resource(const std::string& id, const pugi::xml_node& resource,
+                             std::string_view command) {
+  const std::string kind = formatted("'{}' is a {} resource", id, resource.name());
+  if (command.starts_with("constraint")) {
+    return formatted("{}. To list its constraints, run: mainstay constraint ref {}", kind, id);
+  }
+  if (command.starts_with("node") || command.starts_with("cluster")) {
+    return formatted("{}. To stop it, run: mainstay resource disable {}", kind, id);
+  }
+  if (command == "resource ungroup" && resource.name() == std::string_view("clone")) {
+    return formatted("{}. To undo the cloning, run: mainstay resource unclone {}", kind, id);
+  }
+  return formatted("{}. To see its configuration, run: mainstay resource config {}", kind, id);
+}
+
 }  // namespace
 
 Strings missing_names(const Error& error, const Strings& args) {
@@ -79,19 +95,7 @@ std::string name_suggestion(const Strings& missing, const cib::Document& cib,
           "'{0}' is a node. To keep a resource off it, run: mainstay resource ban ID {0}", word);
     }
     if (const pugi::xml_node resource = cib_edit::find_resource(cib, word)) {
-      std::string kind = formatted("'{}' is a {} resource", word, resource.name());
-      if (command.starts_with("constraint")) {
-        return formatted("{}. To list its constraints, run: mainstay constraint ref {}", kind,
-                         word);
-      }
-      if (command.starts_with("node") || command.starts_with("cluster")) {
-        return formatted("{}. To stop it, run: mainstay resource disable {}", kind, word);
-      }
-      if (command == "resource ungroup" && resource.name() == std::string_view("clone")) {
-        return formatted("{}. To undo the cloning, run: mainstay resource unclone {}", kind, word);
-      }
-      return formatted("{}. To see its configuration, run: mainstay resource config {}", kind,
-                       word);
+      return kind_of_resource(word, resource, command);
     }
     const auto is_named = [&](const pugi::xml_node& node) { return cib_edit::id_of(node) == word; };
     if (const pugi::xml_node other = cib.root().child("configuration").find_node(is_named)) {

@@ -9,6 +9,8 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
+#include "core/client/output.h"
 
 namespace mainstay::cli {
 namespace {

@@ -14,6 +14,7 @@
 #include "core/corosync_conf/corosync_options.h"
 #include "core/hosts/cluster.h"
 #include "core/hosts/cluster_hosts.h"
+#include "core/hosts/hosts_lock.h"
 
 namespace mainstay::cli {
 namespace {
@@ -24,6 +25,7 @@ using corosync_conf::KeywordArgs;
 /// Only where corosync reads the change while it runs may it run.
 int change_conf(const Invocation& invocation, bool while_running,
                 const std::function<Status(ConfSection&)>& change) {
+  HostsLock lock;
   auto conf = conf_of(invocation);
   if (const Status changed = conf ? change(*conf) : conf.error(); !changed) {
     return print_error(changed.error());
@@ -31,8 +33,10 @@ int change_conf(const Invocation& invocation, bool while_running,
   if (invocation.has("corosync_conf")) {
     return write_other_conf(invocation, *conf);
   }
-  return execute(change_corosync_conf(hosts_for(invocation), corosync_conf_file(*conf),
-                                      while_running || invocation.force));
+  const Strings hosts = hosts_for(invocation);
+  return lock.acquire(hosts) ? execute(change_corosync_conf(hosts, corosync_conf_file(*conf),
+                                                            while_running || invocation.force))
+                             : kFailed;
 }
 
 int quorum_config(const Invocation& invocation) {
@@ -130,9 +134,14 @@ int generate_uuid(const Invocation& invocation) {
 }
 
 int sync_conf(const Invocation& invocation) {
+  HostsLock lock;
   auto text = corosync_conf_here();
-  return text ? execute({send_file(hosts_for(invocation), corosync_conf_file(std::move(*text)))})
-              : print_error(text.error());
+  if (!text) {
+    return print_error(text.error());
+  }
+  const Strings hosts = hosts_for(invocation);
+  return lock.acquire(hosts) ? execute({send_file(hosts, corosync_conf_file(std::move(*text)))})
+                             : kFailed;
 }
 
 int reload(const Invocation& invocation) {
@@ -189,6 +198,7 @@ int rename_corosync_node(const Invocation& invocation) {
   if (args.size() != 2) {
     return print_usage_error("renaming a node requires its old name and its new name");
   }
+  HostsLock lock;
   auto conf = invocation.cib().is_file() ? no_cib_file() : conf_of(invocation);
   if (const Status renamed = conf ? rename_node(*conf, args[0], args[1]) : conf.error(); !renamed) {
     return print_error(renamed.error());
@@ -198,8 +208,10 @@ int rename_corosync_node(const Invocation& invocation) {
   }
   Strings hosts = hosts_of_cluster();
   std::ranges::replace(hosts, args[0], args[1]);
-  return execute(
-      change_corosync_conf(those_reached(invocation, hosts), corosync_conf_file(*conf), false));
+  hosts = those_reached(invocation, hosts);
+  return lock.acquire(hosts)
+             ? execute(change_corosync_conf(hosts, corosync_conf_file(*conf), false))
+             : kFailed;
 }
 
 constexpr std::array kChangeConfOptions = {kOtherConf, kSkipOffline};

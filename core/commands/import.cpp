@@ -83,8 +83,9 @@ report::PacemakerHost this_host() {
   return host;
 }
 
-/// As it was before, if nothing that runs would be touched by that.
-int end_maintenance(const Invocation& invocation, const std::string& before) {
+/// Restores the property if that disturbs no resource, and otherwise leaves it to the user. Both
+/// end the procedure; an error does not.
+int end_maintenance(const Invocation& invocation, const std::string& before, const Strings& hosts) {
   const auto now = invocation.cib().load();
   const auto build = [&before](const Snapshot& at) {
     return cib_edit::set_properties(at.cib, {{kMaintenance, before}}, false);
@@ -96,7 +97,8 @@ int end_maintenance(const Invocation& invocation, const std::string& before) {
     return print_error(disturbed.error());
   }
   if (disturbed->empty()) {
-    return execute(invocation, *now, build);
+    const int code = execute(invocation, *now, build);
+    return code == kDone ? execute({end_of_procedure(hosts)}) : code;
   }
   print_notice(
       "The cluster remains in maintenance mode, because leaving it would cause these actions:");
@@ -104,6 +106,7 @@ int end_maintenance(const Invocation& invocation, const std::string& before) {
   print_notice(
       "To leave maintenance mode and run these actions: mainstay property set maintenance-mode=" +
       (before.empty() ? std::string("false") : before));
+  execute({end_of_procedure(hosts)});
   return kFailed;
 }
 
@@ -118,13 +121,50 @@ Result<HostFile> resting_cib_file(cib::Document cib) {
                  : applied.error();
 }
 
+Result<report::ImportFindings> findings_in(const Invocation& invocation, const cib::Document& cib) {
+  auto findings = report::judge_import(cib, unknown_agents(invocation, cib), local_now());
+  if (findings) {
+    std::ranges::copy(report::settings_left_behind(this_host()),
+                      std::back_inserter(findings->differences));
+    std::ranges::copy(devices_without_targets(invocation, cib),
+                      std::back_inserter(findings->obstacles));
+  }
+  return findings;
+}
+
+/// The configuration that Pacemaker has left. It is checked again if it is newer than `checked`.
+Result<cib::Document> final_cib(const Invocation& invocation, const cib::Document& checked,
+                                const Strings& hosts) {
+  const auto incomplete = [] {
+    return fail(Errc::conflict,
+                "the take-over is incomplete: Pacemaker is stopped, and the resources run "
+                "unmanaged. Fix the problems listed above and run the command again, or use "
+                "--force to override, or start Pacemaker");
+  };
+  auto last = last_pacemaker_cib(hosts, checked, invocation.force);
+  if (!last) {
+    return incomplete();
+  }
+  if (last->version() > checked.version() && !invocation.force) {
+    const auto findings = findings_in(invocation, *last);
+    if (!findings) {
+      return findings.error();
+    }
+    if (!findings->obstacles.empty()) {
+      print(report::import_text(*last, hosts, *findings));
+      return incomplete();
+    }
+  }
+  return std::move(*last);
+}
+
 int replace_pacemaker(const Invocation& invocation, const cib::Document& cib,
                       const Strings& hosts) {
   if (const int code = execute(stop_pacemaker(hosts)); code != kDone) {
     return code;
   }
-  const auto file =
-      resting_cib_file(invocation.cib().is_file() ? cib : last_pacemaker_cib(hosts, cib));
+  auto last = invocation.cib().is_file() ? cib : final_cib(invocation, cib, hosts);
+  const auto file = last ? resting_cib_file(std::move(*last)) : last.error();
   return file ? execute(start_mainstay(hosts, *file)) : print_error(file.error());
 }
 
@@ -132,7 +172,12 @@ int take_over(const Invocation& invocation, const cib::Document& cib, const Stri
   if (const auto file = resting_cib_file(cib); !file) {
     return print_error(file.error());
   }
-  RecordedProcedure recorded(invocation, {"import", "--take-over"});
+  std::error_code ignored;
+  RecordedProcedure recorded(
+      invocation, {"import", "--take-over"},
+      invocation.cib().is_file()
+          ? Strings{"-f", std::filesystem::absolute(invocation.cib_file, ignored)}
+          : Strings{});
   const auto& earlier = recorded.earlier();
   const std::string now = cib_edit::property(cib, kMaintenance);
   const std::string before = earlier && now == "true" ? earlier->saved : now;
@@ -149,8 +194,7 @@ int take_over(const Invocation& invocation, const cib::Document& cib, const Stri
   if (const auto idle = invocation.cib().await_idle(kTakeOverTimeout); !idle) {
     return print_error(idle.error());
   }
-  const int ended = end_maintenance(invocation, before);
-  return execute({end_of_procedure(hosts)}) == kDone ? ended : kFailed;
+  return end_maintenance(invocation, before, hosts);
 }
 
 int import(const Invocation& invocation) {
@@ -160,14 +204,10 @@ int import(const Invocation& invocation) {
     return print_error(cib ? conf.error() : cib.error());
   }
   const Strings hosts = names_of(*conf);
-  auto findings = report::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
+  const auto findings = findings_in(invocation, *cib);
   if (!findings) {
     return print_error(findings.error());
   }
-  std::ranges::copy(report::settings_left_behind(this_host()),
-                    std::back_inserter(findings->differences));
-  std::ranges::copy(devices_without_targets(invocation, *cib),
-                    std::back_inserter(findings->obstacles));
   print(report::import_text(*cib, hosts, *findings));
   if (!invocation.has("take-over")) {
     print(

@@ -11,6 +11,7 @@
 #include "core/corosync_conf/conf_device.h"
 #include "core/hosts/cluster.h"
 #include "core/hosts/cluster_hosts.h"
+#include "core/hosts/hosts_lock.h"
 
 namespace mainstay::cli {
 namespace {
@@ -86,6 +87,7 @@ int qdevice_status(const Invocation& invocation) {
 }
 
 int device_add(const Invocation& invocation) {
+  HostsLock lock;
   auto conf = conf_of(invocation);
   if (!conf) {
     return print_error(conf.error());
@@ -102,6 +104,9 @@ int device_add(const Invocation& invocation) {
     return print_error(cluster.error());
   }
   const Strings hosts = hosts_for(invocation);
+  if (!lock.acquire(hosts)) {
+    return kFailed;
+  }
   const std::string server = quorum_device(*conf).of_model.at("host");
   print_notice("Setting up certificates for the nodes and for the quorum device '" + server +
                "'...");
@@ -113,6 +118,7 @@ int device_add(const Invocation& invocation) {
 
 int change_device(const Invocation& invocation, const std::function<Status(ConfSection&)>& change,
                   Procedure (*then)(const Strings&)) {
+  HostsLock lock;
   auto conf = conf_of(invocation);
   if (!conf) {
     return print_error(conf.error());
@@ -124,7 +130,7 @@ int change_device(const Invocation& invocation, const std::function<Status(ConfS
     return write_other_conf(invocation, *conf);
   }
   const Strings hosts = hosts_for(invocation);
-  return put_conf(hosts, *conf, true, then(hosts));
+  return lock.acquire(hosts) ? put_conf(hosts, *conf, true, then(hosts)) : kFailed;
 }
 
 int device_update(const Invocation& invocation) {

@@ -34,15 +34,25 @@ Procedure stop_pacemaker(const Strings& hosts) {
   return procedure;
 }
 
-cib::Document last_pacemaker_cib(const Strings& hosts, cib::Document known) {
+std::optional<cib::Document> last_pacemaker_cib(const Strings& hosts, cib::Document known,
+                                                bool force) {
+  bool is_complete = true;
   for (const RemoteOutcome& outcome : do_everywhere(hosts, NodeCommand{"show-pacemaker-cib"},
                                                     {.max_output = cib::Document::kMaxBytes})) {
-    auto stored = cib::Document::parse(outcome.output, "Pacemaker's CIB");
-    if (stored && stored->version() > known.version()) {
+    if (is_older_release(outcome) || (!outcome.error && outcome.output.empty())) {
+      continue;
+    }
+    auto stored = outcome.error ? Result<cib::Document>(*outcome.error)
+                                : cib::Document::parse(outcome.output, outcome.host + ": cib.xml");
+    if (!stored) {
+      is_complete = false;
+      print_notice(formatted("{}: unable to read Pacemaker's configuration: {}",
+                             force ? "Warning" : "Error", stored.error().context));
+    } else if (stored->version() > known.version()) {
       known = std::move(*stored);
     }
   }
-  return known;
+  return is_complete || force ? std::optional(std::move(known)) : std::nullopt;
 }
 
 Procedure start_mainstay(const Strings& hosts, const HostFile& cib) {

@@ -2,6 +2,8 @@
 // `mainstay import --take-over`: mainstay in the place of Pacemaker, while the resources run on.
 #pragma once
 
+#include <optional>
+
 #include "core/cib/document.h"
 #include "core/hosts/procedure.h"
 
@@ -15,7 +17,9 @@ Procedure stop_pacemaker(const Strings& hosts);
 
 /// The newest of `known` and the configurations that Pacemaker has stored on the hosts. An
 /// administrator can change the configuration until Pacemaker has stopped on the last host.
-cib::Document last_pacemaker_cib(const Strings& hosts, cib::Document known);
+/// Prints each host whose configuration cannot be read, and then returns none unless forced.
+std::optional<cib::Document> last_pacemaker_cib(const Strings& hosts, cib::Document known,
+                                                bool force);
 
 /// `cib` must set maintenance mode.
 Procedure start_mainstay(const Strings& hosts, const HostFile& cib);

@@ -4,6 +4,7 @@
 # The text is compiled into `mainstay`, and travels with each order over ssh. verbs.cpp checks the arguments.
 
 BOOT_ID=/proc/sys/kernel/random/boot_id
+PACEMAKER_CIB=/var/lib/pacemaker/cib/cib.xml
 PROCEDURE_LOCK=/run/mainstay-procedure.lock
 PROCEDURE_RECORD=/var/lib/mainstay/unfinished-command
 QDEVICE=/etc/corosync/qdevice/net
@@ -134,8 +135,13 @@ check_no_procedure() {
     fail "another command on this host is changing the cluster's nodes. Run this command when that one has ended"
 }
 
-# mainstayd saves a checkpoint when it first changes the stored configuration.
-is_unused() { ! is_active mainstayd pacemaker && ! ls /var/lib/mainstay/cib/cib-[0-9]*.xml >/dev/null 2>&1; }
+# mainstayd saves a checkpoint when it first changes the stored configuration. Pacemaker rewrites its own file when it starts.
+# shellcheck disable=SC3013 # dash and bash have -nt
+is_unused() {
+  [ -e "$PROCEDURE_RECORD" ] && written=$PROCEDURE_RECORD || written=/etc/corosync/corosync.conf
+  ! is_active mainstayd pacemaker && ! ls /var/lib/mainstay/cib/cib-[0-9]*.xml >/dev/null 2>&1 &&
+    ! [ "$PACEMAKER_CIB" -nt "$written" ]
+}
 
 # edit_known_hosts AWK-ARGUMENT...: awk reads the file twice. Readers always see a whole file.
 edit_known_hosts() {
@@ -353,7 +359,7 @@ case $verb in
     ! is_active mainstayd || fail 'mainstayd is already running on this node'
     ;;
   show-managers) for manager in mainstayd pacemaker; do ! is_active $manager || echo $manager; done ;;
-  show-pacemaker-cib) cat /var/lib/pacemaker/cib/cib.xml ;;
+  show-pacemaker-cib) [ ! -e "$PACEMAKER_CIB" ] || cat "$PACEMAKER_CIB" ;;
   calm-pacemaker) # Pacemaker finishes its actions, and then leaves the resources running
     is_active pacemaker || exit 0
     /usr/sbin/crm_attribute -t crm_config -n maintenance-mode -v true && /usr/sbin/crm_resource --wait --timeout=120

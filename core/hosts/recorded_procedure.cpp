@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/hosts/recorded_procedure.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -14,9 +10,6 @@
 
 namespace mainstay::cli {
 namespace {
-
-/// The verb check-no-procedure of orders.sh tests this lock.
-constexpr const char* kProcedureLock = "/run/mainstay-procedure.lock";
 
 /// Without --force, because the files that it would destroy may be in use by the next run.
 Strings repetition_of(const Invocation& invocation, Strings words, const Strings& more) {
@@ -58,7 +51,6 @@ RecordedProcedure::RecordedProcedure(const Invocation& invocation, const Strings
                                      const Strings& more)
     : record_{join(subject, " "), repetition_of(invocation, subject, more), host_name()},
       earlier_(unfinished_procedure_here()),
-      corosync_conf_(corosync_conf_here().value_or("")),
       running_(invocation, cib_edit::procedure::kHostChange) {
   if (earlier_ && earlier_->subject != record_.subject) {
     earlier_.reset();
@@ -71,38 +63,9 @@ bool RecordedProcedure::has_unused_files(const std::string& host, Way way) const
   return !unused.error && (earlier_ || (record && record->subject == record_.subject));
 }
 
-/// A user other than root cannot take the lock, but may be able to set up other hosts over ssh.
-Status RecordedProcedure::lock(const std::string& token) {
-  lock_ = UniqueFd(::open(kProcedureLock, O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
-  if (!lock_) {
-    return Done{};
-  }
-  if (::flock(lock_.get(), LOCK_EX | LOCK_NB) != 0) {
-    return fail(Errc::conflict,
-                "nothing was changed: another command on this host is changing the cluster's "
-                "nodes. Run this command when that one has ended");
-  }
-  return ::write(lock_.get(), token.data(), token.size()) < 0
-             ? Status(fail_errno(formatted("cannot write {}", kProcedureLock)))
-             : Done{};
-}
-
 bool RecordedProcedure::begin(const Strings& hosts, Procedure checks, Way way,
                               const std::string& saved) {
-  // The token tells this command's own lock from that of another one.
-  const auto token = new_cluster_uuid();
-  if (const Status locked = token ? lock(*token) : token.error(); !locked) {
-    print_error(locked.error());
-    return false;
-  }
-  checks.push_back(step_of_record(hosts, {"check-no-procedure", {*token}}, "nothing was changed"));
-  if (execute(checks, way) != kDone) {
-    return false;
-  }
-  if (corosync_conf_here().value_or("") != corosync_conf_) {
-    print_error(fail(Errc::conflict,
-                     "nothing was changed: another command has just changed corosync.conf. Run "
-                     "this command again"));
+  if (!lock_.acquire(hosts, std::move(checks), way)) {
     return false;
   }
   record_.saved = saved;

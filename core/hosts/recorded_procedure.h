@@ -6,9 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "core/base/unique_fd.h"
 #include "core/client/holds.h"
-#include "core/hosts/cluster_hosts.h"
+#include "core/hosts/hosts_lock.h"
 #include "core/report/status/procedure_record.h"
 
 namespace mainstay::cli {
@@ -32,9 +31,8 @@ class RecordedProcedure {
   /// those files since. They can then be replaced without --force.
   bool has_unused_files(const std::string& host, Way way) const;
 
-  /// Runs the checks, and then writes the record on the hosts. The caller must run
-  /// end_of_procedure() after its last change. Returns false after printing an error: a check has
-  /// failed, another such command is running, or corosync.conf has changed since it was read.
+  /// Acquires the HostsLock, and then writes the record on the hosts. The caller must run
+  /// end_of_procedure() after its last change. Returns false after printing an error.
   bool begin(const Strings& hosts, Procedure checks, Way way = Way::automatic,
              const std::string& saved = {});
 
@@ -42,13 +40,10 @@ class RecordedProcedure {
   void renew() { running_.renew(); }
 
  private:
-  Status lock(const std::string& token);
-
   report::ProcedureRecord record_;
   std::optional<report::ProcedureRecord> earlier_;
-  std::string corosync_conf_;
+  HostsLock lock_;
   RunningProcedure running_;
-  UniqueFd lock_;
 };
 
 }  // namespace mainstay::cli

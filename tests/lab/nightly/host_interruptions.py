@@ -41,12 +41,16 @@ class Interrupter:
         web_cluster.create(admin, NODES, "--start")
         admin.type(OBSERVER, f"mainstay resource move Site {OBSERVER} --wait=90")
 
+    def hold(self, command, step):
+        """Starts the command, and returns the verb of that request once it is held."""
+        self.admin.type(RUNNER, f"rm -f /run/requests /run/held-verb /run/code; echo {step} >/run/held-request; systemd-run --quiet "
+                                f"--collect --unit=procedure -p ExecStopPost=/root/save-code mainstay {command}")
+        return self.admin.type_until(RUNNER, "cat /run/held-verb", expect=r"\w").out.strip()
+
     def run(self, command, step, after_boot="true", meanwhile=lambda verb: None):
         """Interrupts the command at that request, and completes it as `status` recommends. Returns whether it was the last request."""
         admin = self.admin
-        admin.type(RUNNER, f"rm -f /run/requests /run/held-verb /run/code; echo {step} >/run/held-request; systemd-run --quiet --collect "
-                           f"--unit=procedure -p ExecStopPost=/root/save-code mainstay {command}")
-        verb = admin.type_until(RUNNER, "cat /run/held-verb", expect=r"\w").out.strip()
+        verb = self.hold(command, step)
         admin.chapter(f"{self.cause} at request {step} ({verb}) of '{command}'")
         admin.type(OBSERVER, "mainstay status", code=None, expect="The command '.*' (is in progress on|was started on) " + RUNNER)
         meanwhile(verb)
@@ -165,3 +169,38 @@ def test_take_over(lab, admin, cause):
         return is_last
 
     steps_of(take_over)
+
+
+@pytest.mark.requires("pacemakerd")
+def test_take_over_checks_the_last_configuration(lab, admin):
+    interrupter = Interrupter(lab, admin, "SIGKILL")
+    admin.type(OBSERVER, "mainstay property set dc-deadtime=2s")
+    switch_to_pacemaker(lab, admin, STARTED)
+    server, stored = apache_of(admin), "/var/lib/pacemaker/cib/cib.xml"
+
+    admin.chapter("A resource without an agent is added during the take-over")
+    interrupter.hold("import --take-over", 1)
+    late = '<primitive id="Late" class="ocf" provider="site" type="Late"/>'
+    admin.type(OBSERVER, f"/usr/sbin/cibadmin --create -o resources -X '{late}'")
+    admin.type(OBSERVER, "mainstay cluster config update totem token=4000", code=1, expect="another command")
+    admin.type(RUNNER, "rm /run/held-request")
+    admin.type_until(RUNNER, "cat /run/code", expect="^1$", timeout=180)
+    admin.type_until(RUNNER, "journalctl -u procedure", expect=("ocf:site:Late", "the take-over is incomplete"))
+
+    admin.chapter("One node's configuration cannot be read")
+    for node in NODES:
+        admin.type(node, f"sed -i '/id=\"Late\"/d' {stored}")
+    admin.type(OBSERVER, f"mv {stored} /root/cib.xml && head -c 500 /root/cib.xml >{stored}")
+    admin.type(RUNNER, "mainstay import --take-over", code=1, expect=(f"unable to read Pacemaker's.*{OBSERVER}", "is incomplete"))
+    admin.type(OBSERVER, f"mv /root/cib.xml {stored}")
+
+    admin.chapter("The unfinished setup of a node does not permit replacing files that Pacemaker has used")
+    admin.type(RUNNER, "cp -p /var/lib/mainstay/unfinished-command /root/record && "
+                       "sed -i 's/import --take-over/cluster setup fresh node1 node2/' /var/lib/mainstay/unfinished-command")
+    for node in NODES:
+        admin.type(node, f"rm -f /var/lib/mainstay/cib/* && touch -d +1min {stored}")
+    admin.type(RUNNER, "mainstay cluster setup fresh node1 node2", code=1, expect="seems to be in a cluster already")
+
+    admin.type(RUNNER, "mv /root/record /var/lib/mainstay/unfinished-command && mainstay import --take-over", timeout=300)
+    admin.type_until(OBSERVER, "mainstay status", expect=STARTED, reject="maintenance|unmanaged|The command '")
+    admin.claim(apache_of(admin) == server, "the web server was not restarted")
