@@ -157,7 +157,7 @@ json tell(bool natively, const Agent& agent, const Case& one) {
     const bool is_plugins_turn = natively != step.other;
     int code = is_plugins_turn ? by_plugin(step) : by_script(step);
     if (step.left && is_plugins_turn) {
-      EXPECT_EQ(code, kDeclined) << text;
+      EXPECT_EQ(code, static_cast<int>(agent::OcfExitCode::err_generic)) << text;
       code = by_script(step);
     }
     told.push_back({{"step", text}, {"code", code}, {"state", agent.look()}});
