@@ -7,7 +7,7 @@
 namespace mainstay::cib_edit {
 
 /// The scheduler needs a few kilobytes for each instance, in the daemon of every node.
-inline constexpr int kMaxInstanceCount = 1024;
+inline constexpr int kMaxInstanceCount = 10'000;
 /// Each replica of a bundle is a node and several resources.
 inline constexpr int kMaxReplicaCount = 256;
 

@@ -9,6 +9,7 @@
 #include "core/base/process.h"
 #include "core/base/words.h"
 #include "core/cib_edit/fencing_levels.h"
+#include "core/client/output.h"
 #include "core/executor/catalog.h"
 #include "core/executor/scripts.h"
 #include "ocf-compat/metadata_parser.h"
@@ -65,12 +66,15 @@ Result<std::vector<std::string>> AgentDescriptions::list(std::string_view wanted
   if (!ended) {
     return ended.error();
   }
-  const bool has_wanted =
-      !ended->output.empty() &&
-      (wanted.starts_with("ocf") || wanted.starts_with("lsb") || wanted.starts_with("stonith"));
-  if (ended->exit_status != 0 && !has_wanted) {
+  if (ended->exit_status != 0 && ended->output.empty()) {
     return fail(Errc::unavailable, "cannot list the agents: " + reason_of(ended->errors) +
                                        ". Check 'systemctl status' and retry");
+  }
+  const bool wants_units =
+      !wanted.starts_with("ocf") && !wanted.starts_with("lsb") && !wanted.starts_with("stonith");
+  if (ended->exit_status != 0 && wants_units) {
+    print_warning("the list of agents is incomplete: " + reason_of(ended->errors) +
+                  ". Check 'systemctl status' and retry");
   }
   std::vector<std::string> names;
   std::istringstream lines(ended->output);

@@ -20,8 +20,8 @@ class AgentDescriptions {
   /// `host_program`: mainstay-agent-host.
   explicit AgentDescriptions(std::string host_program) : program_(std::move(host_program)) {}
 
-  /// Names of all agents, sorted. Fails if the list would be incomplete, unless `wanted` shows that
-  /// only scripts matter: it is the beginning of the names that the caller uses, such as "ocf:".
+  /// Names of all agents, sorted. Prints a warning if systemd's units are missing, unless `wanted`
+  /// shows that only scripts matter: it is the beginning of the names that the caller uses.
   Result<std::vector<std::string>> list(std::string_view wanted = {}) const;
   /// Errors: "Agent 'X' is not installed or does not provide valid metadata: …".
   Result<agent::AgentInfo> metadata(const model::AgentName& name) const;

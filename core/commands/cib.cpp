@@ -305,10 +305,10 @@ int verify(const Invocation& invocation) {
     report::add_warning(verdict, "fencing", problem);
   }
   if (invocation.args.empty() && !invocation.cib().is_file()) {
+    // These concern this host and not the configuration, so they do not change the exit code.
     for (const std::string& warning : unit_activation_warnings(snapshot->cib)) {
-      report::add_warning(verdict, "systemd", warning);
+      report::add_advice(verdict, "systemd", warning);
     }
-    // These do not change the exit code, because corosync accepts the file.
     Strings notices;
     (void)corosync_conf::ConfSection::parse(corosync_conf_here().value_or(""), &notices);
     std::ranges::for_each(notices, [](const std::string& line) { print_warning(line); });

@@ -82,7 +82,10 @@ int start(const Invocation& invocation) {
     steps.push_back(await_start(*nodes, *limit));
   }
   const int code = execute(steps, *way);
-  return code == kDone && invocation.has("all") ? verify_membership(*nodes, *way) : code;
+  if (code == kDone && invocation.has("all")) {
+    warn_of_missing_members(*nodes, *way);
+  }
+  return code;
 }
 
 int stop(const Invocation& invocation) {

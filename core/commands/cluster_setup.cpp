@@ -138,7 +138,10 @@ int set_up_hosts(const Invocation& invocation, const Strings& nodes,
                              cib_store::with_digest(cib_edit::initial_cib().configuration_text()));
   then.when_configured = {end_of_procedure(nodes)};
   const int code = execute_and_keep_known_hosts(set_up_cluster(nodes, files, then), way);
-  return code == kDone && then.start ? verify_membership(nodes, way) : code;
+  if (code == kDone && then.start) {
+    warn_of_missing_members(nodes, way);
+  }
+  return code;
 }
 
 int setup(const Invocation& invocation) {
@@ -234,7 +237,7 @@ constexpr auto kClusterSetupCommands = command_table({
                  "The command generates corosync.conf and a corosync key and sends both to the "
                  "nodes. Each addr= after a node name is the node's address on one corosync link.\n"
                  "The new cluster has the default resource-stickiness=1. With --start, the command "
-                 "fails if the nodes cannot reach each other.\n"
+                 "warns if the nodes cannot reach each other.\n"
                  "If a node already belongs to a cluster, the command requires --force and "
                  "destroys the cluster configuration on that node.",
          .args = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "

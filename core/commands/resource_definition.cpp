@@ -141,11 +141,14 @@ Strings promotion_problems(const Invocation& invocation, const cib::Document& ci
 
 int update_resource(const Invocation& invocation) {
   Strings args = invocation.args;
-  if (args.size() < 2) {
+  if (args.empty()) {
     return print_usage_error("'resource update' requires a resource ID and at least one change");
   }
   if (args.front().find('=') != std::string::npos) {
     return print_usage_error("'resource update' requires the resource ID before the changes");
+  }
+  if (args.size() == 1) {
+    print_warning("no change was specified");
   }
   args.insert(args.begin() + 1, "-");
   auto arguments = cib_edit::parse_create(args);

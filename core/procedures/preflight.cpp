@@ -323,33 +323,34 @@ Result<CheckReport> check_cib_only(const Invocation& invocation, const std::stri
   return checked ? Result<CheckReport>(std::move(report)) : checked.error();
 }
 
-int verify_membership(const Strings& nodes, Way way) {
+void warn_of_missing_members(const Strings& nodes, Way way) {
   const auto own = std::ranges::find_if(nodes, is_this_host);
   const NodeCommand wait{"await-members", {std::to_string(nodes.size()), kMembershipSeconds}};
   if (nodes.size() < 2 ||
       do_everywhere({own == nodes.end() ? nodes.front() : *own}, wait, {}, way)[0].exit_status !=
           kExitMembersMissing) {
-    return kDone;
+    return;
   }
   print_notice("The nodes have not formed a cluster yet. Checking the connections between them...");
   CheckReport report;
   if (auto scope = scope_of(nodes)) {
     check_hosts(report, std::move(*scope), way);
   }
-  int code = kDone;
+  bool has_cause = false;
   for (const operations::Finding& finding : report.findings) {
     if (finding.severity == Severity::error && finding.check != Check::versions) {
-      code = print_error(operations::finding_text(finding));
+      print_warning(operations::finding_text(finding));
+      has_cause = true;
     }
   }
-  if (code == kDone) {
+  if (!has_cause) {
     print_warning(
         "no cause was found, so the nodes may only need more time. Check 'mainstay "
         "status' and 'journalctl -u corosync'");
   } else {
-    print_notice("The cluster is started. The nodes join each other when these errors are fixed.");
+    print_notice(
+        "The cluster is started. The nodes join each other when these problems are fixed.");
   }
-  return code;
 }
 
 }  // namespace mainstay::cli

@@ -18,7 +18,7 @@ Result<operations::CheckReport> check_cib_only(const Invocation& invocation,
                                                const std::string& reason);
 
 /// Waits briefly until corosync has joined all `nodes`, which were just started. If it has not,
-/// prints the causes. Returns kFailed only if a cause was found.
-int verify_membership(const Strings& nodes, Way way);
+/// prints the causes. They are no errors, because a script may open the firewall afterwards.
+void warn_of_missing_members(const Strings& nodes, Way way);
 
 }  // namespace mainstay::cli

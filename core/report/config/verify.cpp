@@ -75,11 +75,11 @@ void check_probe_count(Verdict& verdict, const model::ClusterState& state) {
     }
   }
   if (probes > kManyProbes && state.options.startup_probes) {
-    add_warning(verdict, "unpack_constraints",
-                formatted("the cluster runs {} probes and keeps their results in the CIB, because "
-                          "it probes resources on all nodes. Limit the probes with "
-                          "resource-discovery=exclusive in location constraints",
-                          probes));
+    add_advice(verdict, "unpack_constraints",
+               formatted("the cluster runs {} probes and keeps their results in the CIB, because "
+                         "it probes resources on all nodes. Limit the probes with "
+                         "resource-discovery=exclusive in location constraints",
+                         probes));
   }
 }
 
@@ -87,6 +87,12 @@ void check_probe_count(Verdict& verdict, const model::ClusterState& state) {
 
 void add_warning(Verdict& verdict, const char* topic, const std::string& text) {
   add(verdict, topic, "warning", text);
+}
+
+void add_advice(Verdict& verdict, const char* topic, const std::string& text) {
+  const bool had_warnings = verdict.warnings;
+  add_warning(verdict, topic, text);
+  verdict.warnings = had_warnings;
 }
 
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,

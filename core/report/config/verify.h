@@ -17,6 +17,8 @@ struct Verdict {
 
 /// For a problem that the CIB alone does not show. `topic` begins the line.
 void add_warning(Verdict& verdict, const char* topic, const std::string& text);
+/// A warning about a valid configuration. It does not change the exit code.
+void add_advice(Verdict& verdict, const char* topic, const std::string& text);
 
 /// `source` names the text in errors with a line number. `hosts`: of the cluster that will use it,
 /// if there is one.

@@ -107,7 +107,7 @@ def test_before_setup(lab, admin):
     admin.chapter("Setup and start name a closed port")
     admin.type("node2", f"iptables -A {BLOCK}")
     for command in ("setup testcluster node1 node2 --start", "start --all"):
-        admin.type("node1", f"mainstay cluster {command}", code=1, expect=r"^Error: node2 \S+ receives nothing from node1 .*UDP port 5405")
+        admin.type("node1", f"mainstay cluster {command}", expect=r"^Warning: node2 \S+ receives nothing from node1 .*UDP port 5405")
     admin.type("node2", f"iptables -D {BLOCK}")
     admin.type("node1", "mainstay cluster start --all", reject="Error|Warning")
     expect(findings(admin), ("fencing", "error", "", "no fence device is configured"))

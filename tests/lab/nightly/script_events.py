@@ -163,7 +163,7 @@ def test_failover_leaves_no_worker_on_the_failed_node(admin):
 def test_enabled_unit_causes_a_warning(admin):
     admin.type("node1", "systemctl enable nginx")
     admin.type("node1", "mainstay resource create S systemd:nginx --disabled 2>&1", expect="systemctl disable nginx")
-    admin.type("node1", "mainstay verify 2>&1", code=78, expect="systemctl disable nginx")
+    admin.type("node1", "mainstay verify 2>&1", expect="systemctl disable nginx")
     admin.type("node1", "systemctl disable nginx")
     admin.type("node1", "mainstay verify 2>&1", code=None, reject="nginx")
 

@@ -76,11 +76,12 @@ TEST(InstanceLimits, RefuseOnlyNewCountsOverTheLimit) {
   const auto check = [&cib](const std::string& line) {
     return cib_edit::check_instance_limits(cib, typed_change(cib, line).edits);
   };
-  EXPECT_TRUE(check("resource meta C-clone clone-max=1024"));
+  EXPECT_TRUE(check("resource meta C-clone clone-max=10000"));
   for (const std::string name : {"clone-max", "clone-node-max", "promoted-max"}) {
-    const Status refused = check("resource meta C-clone " + name + "=1025");
+    const Status refused = check("resource meta C-clone " + name + "=10001");
     ASSERT_FALSE(refused) << name;
-    EXPECT_THAT(refused.error().context, HasSubstr(name + "=1025 of 'C-clone': the limit is 1024"));
+    EXPECT_THAT(refused.error().context,
+                HasSubstr(name + "=10001 of 'C-clone': the limit is 10000"));
   }
   EXPECT_FALSE(check("resource defaults update clone-max=1000000"));
   EXPECT_FALSE(check("resource bundle create B container podman image=i replicas=257"));
