@@ -70,6 +70,7 @@ set_tests_properties(night_fast_failover night_switchover_benchmark night_nfs ni
 
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.
 set(in_debian ${CMAKE_CURRENT_SOURCE_DIR}/in-debian)
+add_test(NAME night_demo COMMAND ${CMAKE_SOURCE_DIR}/demo)
 add_test(NAME night_debian13_demo COMMAND ${in_debian} trixie ./demo)
 add_test(NAME night_debian13_test COMMAND ${in_debian} trixie ./test --long)
 add_test(NAME night_debian13_clients
@@ -79,6 +80,6 @@ foreach(module clients take_over)
   add_test(NAME night_unstable_${module} COMMAND ${in_debian} sid sh -ec
     "packaging/install-deps lab; packaging/build deb; python3 -B -m pytest tests/lab/nightly/${module}.py")
 endforeach()
-set_tests_properties(night_debian13_demo night_debian13_test night_debian13_clients night_unstable_demo night_unstable_clients
+set_tests_properties(night_demo night_debian13_demo night_debian13_test night_debian13_clients night_unstable_demo night_unstable_clients
   night_unstable_take_over PROPERTIES LABELS "night;hosts" RUN_SERIAL ON TIMEOUT 7200 SKIP_RETURN_CODE 77)
 set_tests_properties(night_debian13_clients PROPERTIES DEPENDS night_debian13_test)
