@@ -51,7 +51,9 @@ def connection(name, port, timeout=5):
 
 
 class Cluster:
-    def __init__(self, build):
+    def __init__(self, build, wrapper=()):
+        """`wrapper` is a command that runs mainstayd."""
+        self.wrapper = wrapper
         self.build = Path(build).resolve()
         self.directory = Path(tempfile.mkdtemp(dir="/run"))
         self.secret = self.directory / "authkey"
@@ -73,6 +75,7 @@ class Cluster:
         with open(home / "log", "ab") as log:
             process = self.processes[name] = subprocess.Popen(
                 ["unshare", "--mount", *namespaces, "sh", "-c", 'mount --bind "$0" /run/resource-agents && exec "$@"', home / "agents",
+                 *(self.wrapper if program == "mainstayd" else ()),
                  self.build / "bin" / program, f"--run-dir={home}", f"--agent-dir={self.directory}/plugins",
                  f"--libexec-dir={self.build}/bin", *options], stderr=log, env={**os.environ, "PCMK_authkey_location": str(key)})
         (home / "pid").write_text(str(process.pid))
