@@ -44,6 +44,9 @@ add_test(NAME component_agent_reference
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_reference_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_api_reference
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/api_reference_test.py ${CMAKE_BINARY_DIR})
+add_test(NAME component_interface COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/interface_test.py ${CMAKE_BINARY_DIR})
+add_test(NAME component_placement_guide
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/placement_guide_test.py $<TARGET_FILE:mainstay>)
 add_test(NAME component_config_file
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR} Commands)
 add_test(NAME component_remote_daemon
@@ -63,10 +66,10 @@ add_test(NAME night_config_examples
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR} Examples)
 set_tests_properties(night_config_examples PROPERTIES LABELS night TIMEOUT 600 SKIP_RETURN_CODE 77)
 set_tests_properties(component_manual component_log_reference component_message_reference
-  component_agent_reference PROPERTIES LABELS component)
+  component_agent_reference component_placement_guide PROPERTIES LABELS component)
 set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
   component_tutorial component_api_reference component_config_file component_durable_writes component_read_errors
-  component_corosync_conf component_redfish_certificate PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
+  component_corosync_conf component_redfish_certificate component_interface PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
 # LeakSanitizer does not work under strace.
 set_tests_properties(component_durable_writes component_read_errors PROPERTIES ENVIRONMENT ASAN_OPTIONS=detect_leaks=0)
 # `agent test` would take the memory that AddressSanitizer holds back for a leak.
