@@ -142,16 +142,16 @@ TEST_F(SafeChanges, ReplaceOnlyTheScopeOfAWholeCib) {
 
 TEST_F(SafeChanges, RefuseTooManyInstancesOnEveryPath) {
   type("resource create C ocf:heartbeat:Dummy --disabled clone clone-max=77");
-  refuse("resource meta C-clone clone-max=1025", 1, "the limit is 1024");
+  refuse("resource meta C-clone clone-max=10001", 1, "the limit is 10000");
   ASSERT_EQ(
-      shell(R"(cibadmin -Q >old.xml; sed 's/value="77"/value="1025"/' old.xml >new.xml)").code, 0);
+      shell(R"(cibadmin -Q >old.xml; sed 's/value="77"/value="10001"/' old.xml >new.xml)").code, 0);
   for (const char* line :
        {"mainstay cluster cib-push new.xml", "mainstay cluster cib-push new.xml scope=resources",
         "mainstay cluster cib-push new.xml diff-against=old.xml", "cibadmin -R -x new.xml",
-        "crm_resource -r C-clone -m -p clone-max -v 1025"}) {
-    EXPECT_THAT(shell(line).text, HasSubstr("the limit is 1024")) << line;
+        "crm_resource -r C-clone -m -p clone-max -v 10001"}) {
+    EXPECT_THAT(shell(line).text, HasSubstr("the limit is 10000")) << line;
   }
-  EXPECT_EQ(count("1025"), 0);
+  EXPECT_EQ(count("10001"), 0);
 }
 
 TEST_F(SafeChanges, AcceptAnInterfaceThatOnlyOtherNodesHave) {
