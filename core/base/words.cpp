@@ -4,6 +4,14 @@
 #include <algorithm>
 
 namespace mainstay {
+namespace {
+
+bool is_time_unit(std::string_view word) {
+  return word == "s" || word == "ms" || word.starts_with("sec") || word.starts_with("min") ||
+         word.starts_with("hour");
+}
+
+}  // namespace
 
 std::string_view take_until(std::string_view& text, char separator) {
   const std::string_view taken = text.substr(0, text.find(separator));
@@ -40,8 +48,11 @@ Result<Options> parse_options(const Strings& tokens) {
       Error error = pair.error();
       if (previous != nullptr && token.find('=') == std::string::npos) {
         // The value is not repeated, because it may be a secret.
-        error.context += ". If it belongs to '" + previous->substr(0, previous->find('=')) +
-                         "', put the whole value in quotes";
+        const std::string name = previous->substr(0, previous->find('='));
+        error.context +=
+            ". If it belongs to '" + name +
+            (is_time_unit(token) ? "', write a time such as " + name + "=30s or " + name + "=5min"
+                                 : "', put the whole value in quotes");
       }
       return error;
     }

@@ -66,7 +66,8 @@ void point_to(cib::Change& change, const pugi::xml_node& constraint, const std::
 
 std::string cannot_promote(const std::string& agent, const std::string& resource) {
   return "Clone option 'promotable' is not compatible with '" + agent +
-         "' resource agent of resource '" + resource + "'";
+         "' resource agent of resource '" + resource +
+         "' (choose an agent that has the action 'promote', or an ordinary clone)";
 }
 
 Result<std::string> clone_id(const cib::Document& cib, const std::string& resource,

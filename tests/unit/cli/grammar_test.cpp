@@ -81,6 +81,7 @@ INSTANTIATE_TEST_SUITE_P(
     Operations, Grammar,
     testing::Values(refused("resource op add A monitr interval=9s", "'monitr' is not a valid"),
                     refused("resource op add A monitor interval=9 s", "missing value of 's'"),
+                    refused("resource op add A monitor interval=9 seconds", "such as interval=30s"),
                     refused("resource op add A monitor intervall=9s", "'intervall'"),
                     refused("resource op add A monitor interval=9s interval-origin=1 start-delay=2",
                             "Only one of"),
