@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/base/format.h"
+
 namespace mainstay {
 namespace {
 
@@ -50,9 +52,10 @@ Result<Options> parse_options(const Strings& tokens) {
         // The value is not repeated, because it may be a secret.
         const std::string name = previous->substr(0, previous->find('='));
         error.context +=
-            ". If it belongs to '" + name +
-            (is_time_unit(token) ? "', write a time such as " + name + "=30s or " + name + "=5min"
-                                 : "', put the whole value in quotes");
+            is_time_unit(token)
+                ? formatted(". If it belongs to '{0}', write a time such as {0}=30s or {0}=5min",
+                            name)
+                : formatted(". If it belongs to '{}', put the whole value in quotes", name);
       }
       return error;
     }
