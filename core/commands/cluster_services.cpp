@@ -161,7 +161,7 @@ constexpr auto kClusterServiceCommands = command_table({
                   .text = "Start the cluster on nodes\n"
                           "Without NODE or --all, the command applies to the local node. If the "
                           "local node has no corosync.conf, mainstayd starts standalone. With "
-                          "--all, the command fails if the nodes cannot reach each other.",
+                          "--all, the command warns if the nodes cannot reach each other.",
                   .args = "[NODE]…",
                   .example = "mainstay cluster start --all\n"
                              "mainstay cluster start node2",
