@@ -37,8 +37,8 @@ int error_of_end(const nlmsghdr& header) {
 
 }  // namespace
 
-Result<RouteSocket> RouteSocket::open() {
-  UniqueFd fd(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
+Result<RouteSocket> RouteSocket::open(int protocol) {
+  UniqueFd fd(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, protocol));
   if (!fd) {
     return fail_errno("cannot open a netlink socket");
   }

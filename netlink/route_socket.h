@@ -25,8 +25,9 @@ class RouteSocket {
   using OnAnswer = std::function<void(const nlmsghdr&)>;
 
   /// In the network namespace of the calling thread. Asks for strict checking, without which the
-  /// kernel does not filter what it lists (Linux 4.20; older ones list all).
-  static Result<RouteSocket> open();
+  /// kernel does not filter what it lists (Linux 4.20; older ones list all). `protocol` may also be
+  /// NETLINK_SOCK_DIAG, whose requests are lists and changes of the same form.
+  static Result<RouteSocket> open(int protocol = NETLINK_ROUTE);
 
   /// Sends the request and hands every answer on, up to the one that ends it: the answer itself of
   /// a query for one thing, the acknowledgement of a change, the end of a list. `what` begins the

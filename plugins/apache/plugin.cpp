@@ -91,8 +91,8 @@ constexpr Description kDescription{
     .parameters = kParameters,
     .actions = kActions,
     // The server is systemd's; these are for apache2ctl configtest, for configurations of others,
-    // and to see where the server listens.
-    .capabilities = "CAP_CHOWN CAP_DAC_OVERRIDE CAP_SYS_PTRACE",
+    // to abort connections, and to see where the server listens.
+    .capabilities = "CAP_CHOWN CAP_DAC_OVERRIDE CAP_NET_ADMIN CAP_SYS_PTRACE",
     .tested_scripts = "4.12=1f759e612328 4.16/4.18=5941a818763e",
     .script_defaults = "configfile httpd testregex envfiles",
 };

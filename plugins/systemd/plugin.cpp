@@ -39,8 +39,8 @@ constexpr Description kDescription{
         "not restart it. When the node shuts down, the cluster stops the unit before systemd does.",
     .parameters = {},
     .actions = kActions,
-    // systemd, which is asked, has them.
-    .capabilities = "",
+    // For aborting connections. systemd does all other privileged work.
+    .capabilities = "CAP_NET_ADMIN",
 };
 
 class SystemdAgent final : public mainstay::agent::ResourceAgent {

@@ -78,7 +78,7 @@ set_tests_properties(component_api_reference PROPERTIES ENVIRONMENT ASAN_OPTIONS
 # The agents on the real kernel and the real systemd. They load the plugins as the agent host does.
 add_subdirectory(parity)
 add_subdirectory(sequences)
-mainstay_test(component_netlink LABEL component SOURCES netlink_test.cpp DEPENDS mainstay_netlink)
+mainstay_test(component_netlink LABEL component SOURCES netlink_test.cpp stranded_connections_test.cpp DEPENDS mainstay_netlink)
 mainstay_test(component_systemd LABEL component TIMEOUT 300 SOURCES systemd_test.cpp
               DEPENDS mainstay_agent ${CMAKE_DL_LIBS})
 add_dependencies(component_systemd mainstay_plugin_systemd mainstay_plugin_apache)

@@ -65,6 +65,8 @@ class Bus {
   virtual Result<std::vector<std::string>> unit_files(Deadline deadline) = 0;
   /// MainPID of a service; 0 where there is none.
   virtual Result<int> main_process(const std::string& unit, Deadline deadline) = 0;
+  /// The path of a service's control group; empty if it has none.
+  virtual Result<std::string> control_group(const std::string& unit, Deadline deadline) = 0;
   virtual Result<UnitProcesses> processes(const std::string& unit, Deadline deadline) = 0;
   /// What the unit's processes said in the journal since it was last started, on one line, without
   /// what may be secret. Waits that long for it to be written. "": nothing.

@@ -82,16 +82,12 @@ class SdbusBus : public Bus {
       : connection_(std::move(connection)), manager_(proxy_of(kManagerPath)) {}
 
   Result<UnitState> unit_state(const std::string& unit, Deadline deadline) override {
-    return attempt("cannot query " + unit, [&] {
-      const std::string path = load(unit, deadline);
-      return read_state(unit, path, deadline);
-    });
+    return attempt("cannot query " + unit, [&] { return read_state(unit, deadline); });
   }
 
   Result<UnitState> settled_state(const std::string& unit, Deadline deadline) override {
     return attempt("cannot query " + unit, [&] {
-      const std::string path = load(unit, deadline);
-      UnitState state = read_state(unit, path, deadline);
+      UnitState state = read_state(unit, deadline);
       if (activity(state) != Activity::changing) {
         return state;
       }
@@ -100,12 +96,12 @@ class SdbusBus : public Bus {
           *connection_,
           "type='signal',sender='org.freedesktop.systemd1',"
           "interface='org.freedesktop.DBus.Properties',member='PropertiesChanged',path='" +
-              path + "'",
+              load(unit, deadline) + "'",
           [&changed](auto&&) { changed = true; });
       subscribe(deadline);
       for (;;) {
         changed = false;
-        state = read_state(unit, path, deadline);
+        state = read_state(unit, deadline);
         if (activity(state) != Activity::changing) {
           return state;
         }
@@ -221,10 +217,9 @@ class SdbusBus : public Bus {
       if (value.get<std::string>() == "stopping") {
         return true;
       }
-      const auto is_stopping = [&](const std::string& daemon) {
-        return read_state(daemon, load(daemon, deadline), deadline).active_state == "deactivating";
-      };
-      return is_stopping("mainstayd.service") || is_stopping("mainstay-remoted.service");
+      return std::ranges::any_of(
+          list({"mainstayd.service", "mainstay-remoted.service"}, deadline),
+          [](const UnitListing& row) { return std::get<3>(row) == "deactivating"; });
     });
   }
 
@@ -259,6 +254,18 @@ class SdbusBus : public Bus {
       limit(deadline);
       const sdbus::Variant pid = proxy->getProperty("MainPID").onInterface(kServiceInterface);
       return static_cast<int>(pid.get<std::uint32_t>());
+    });
+  }
+
+  Result<std::string> control_group(const std::string& unit, Deadline deadline) override {
+    return attempt("cannot query the control group of " + unit, [&] {
+      if (!unit.ends_with(".service")) {
+        return std::string();
+      }
+      const sdbus::Variant path = proxy_of(load(unit, deadline))
+                                      ->getProperty("ControlGroup")
+                                      .onInterface(kServiceInterface);
+      return path.get<std::string>();
     });
   }
 
@@ -324,15 +331,24 @@ class SdbusBus : public Bus {
     return path;
   }
 
-  UnitState read_state(const std::string& unit, const std::string& path, Deadline deadline) {
+  /// Loads the units. The result lacks a name that systemd considers invalid.
+  std::vector<UnitListing> list(const std::vector<std::string>& units, Deadline deadline) {
     limit(deadline);
-    // One request reads the states and the job, because a restart can end between two requests.
-    // GetAll would also compute UnitFileState, for which systemd searches all unit directories.
     std::vector<UnitListing> listed;
     manager_->callMethod("ListUnitsByNames")
         .onInterface(kManager)
-        .withArguments(std::vector{unit})
+        .withArguments(units)
         .storeResultsTo(listed);
+    return listed;
+  }
+
+  UnitState read_state(const std::string& unit, Deadline deadline) {
+    // One request reads the states and the job, because a restart can end between two requests.
+    // GetAll would also compute UnitFileState, for which systemd searches all unit directories.
+    const std::vector<UnitListing> listed = list({unit}, deadline);
+    if (listed.empty()) {
+      load(unit, deadline);  // It throws systemd's error.
+    }
     const UnitListing& row = listed.at(0);
     UnitState state{.load_state = std::get<2>(row),
                     .active_state = std::get<3>(row),
@@ -342,7 +358,7 @@ class SdbusBus : public Bus {
     if (state.active_state == "active" || !unit.ends_with(".service")) {
       return state;
     }
-    const auto proxy = proxy_of(path);
+    const auto proxy = proxy_of(std::get<6>(row));
     const sdbus::Variant result = proxy->getProperty("Result").onInterface(kServiceInterface);
     state.result = result.get<std::string>();
     const auto time = [&](const char* name) {

@@ -14,6 +14,7 @@
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
+#include "netlink/stranded_connections.h"
 
 namespace mainstay::systemd {
 namespace {
@@ -106,6 +107,25 @@ Status await_last_process(Bus& bus, const std::string& unit, const UnitState& st
     ::poll(nullptr, 0, static_cast<int>(kPollInterval.count()));
   }
   return Done{};
+}
+
+/// A graceful stop would wait for these connections until they time out, and the address may not
+/// return before the stop has ended. A failure here only costs that time.
+void abort_stranded_connections(const ActionContext& context, Bus& bus, const std::string& unit,
+                                Deadline deadline) {
+  const std::string group = bus.control_group(unit, deadline).value_or("");
+  struct stat directory {};
+  if (group.empty() || ::stat(("/sys/fs/cgroup" + group).c_str(), &directory) != 0) {
+    return;
+  }
+  const auto count = netlink::abort_stranded_connections(directory.st_ino);
+  if (!count) {
+    context.log(agent::LogSeverity::debug, count.error().context);
+  } else if (*count > 0) {
+    context.log(agent::LogSeverity::info,
+                formatted("aborted {} TCP connections of {}, because their local address is gone",
+                          *count, unit));
+  }
 }
 
 /// The monitor's result for a unit that systemd calls stopped.
@@ -376,6 +396,7 @@ ActionResult UnitControl::stop_unit(const ActionContext& context, const std::str
       must_reload = *owed;
     }
     UnitReference reference(bus, unit, deadline);
+    abort_stranded_connections(context, bus, unit, deadline);
     auto job = bus.run_job(Verb::stop, unit, deadline);
     if (!job && job.error().code == make_error_code(Errc::not_found)) {
       return ActionResult::ok();

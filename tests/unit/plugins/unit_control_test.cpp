@@ -78,6 +78,7 @@ class FakeBus : public Bus {
     return answer("list", std::vector<std::string>{});
   }
   Result<int> main_process(const std::string&, Deadline) override { return answer("pid", 1); }
+  Result<std::string> control_group(const std::string&, Deadline) override { return std::string(); }
   Result<UnitProcesses> processes(const std::string&, Deadline) override {
     const UnitProcesses found = systemd_.processes;
     systemd_.processes.count -= found.count > 0 ? 1 : 0;
