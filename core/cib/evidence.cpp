@@ -101,8 +101,7 @@ bool may_be_active(const pugi::xml_node& history, Evidence evidence) {
 
 bool may_run_resource(const Document& document, const std::string& node,
                       const std::string& resource, Evidence evidence) {
-  return may_be_active(history_in(find_node_state(TreeAccess::of(document), node), resource),
-                       evidence);
+  return may_be_active(find_history(TreeAccess::of(document), node, resource), evidence);
 }
 
 bool may_run_resources(const Document& document, const std::string& node, Evidence evidence) {
@@ -135,8 +134,7 @@ std::vector<ActiveResource> active_resources(const Document& document, const std
 
 std::vector<ActiveResource> active_resources(const Document& document, const std::string& node,
                                              const std::string& resource) {
-  const pugi::xml_node history =
-      history_in(find_node_state(TreeAccess::of(document), node), resource);
+  const pugi::xml_node history = find_history(TreeAccess::of(document), node, resource);
   if (is_connection(history) || !may_be_active(history)) {
     return {};
   }
@@ -166,8 +164,7 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
 }
 
 void keep_role(Document& document, const std::string& node, const std::string& resource) {
-  const pugi::xml_node history =
-      history_in(find_node_state(TreeAccess::of(document), node), resource);
+  const pugi::xml_node history = find_history(TreeAccess::of(document), node, resource);
   const pugi::xml_node last = last_action_of(history);
   if (last && last.attribute("op-status").as_int() == model::kOpDone && may_be_promoted(history)) {
     set_attribute(history, kMayBePromoted, "true");

@@ -85,17 +85,43 @@ void remove_marks(pugi::xml_node history, const OperationRecord& record) {
   }
 }
 
+/// A node without history gets no entry.
+void index_histories(const Document::Tree& tree, const std::string& uname) {
+  if (tree.histories.contains(uname)) {
+    return;
+  }
+  const pugi::xml_node state = find_node_state(tree, uname);
+  for (const pugi::xml_node& resource :
+       state.child("lrm").child("lrm_resources").children("lrm_resource")) {
+    if (!tree.histories[uname].emplace(value_of(resource, "id"), resource).second) {
+      tree.has_duplicate_histories = true;
+    }
+  }
+  for (pugi::xml_node other = state.next_sibling("node_state"); other;
+       other = other.next_sibling("node_state")) {
+    tree.has_duplicate_histories =
+        tree.has_duplicate_histories || value_of(other, "uname") == uname;
+  }
+}
+
+/// Creates the node_state if it is missing.
 ResourceHistory& history_of(Document::Tree& tree, const std::string& uname) {
-  const auto known = tree.histories.find(uname);
-  if (known != tree.histories.end()) {
-    return known->second;
+  if (!tree.histories.contains(uname)) {
+    node_state(tree, uname);
+    index_histories(tree, uname);
   }
-  ResourceHistory& history = tree.histories[uname];
-  const pugi::xml_node resources = node_state(tree, uname).child("lrm").child("lrm_resources");
-  for (const pugi::xml_node& resource : resources.children("lrm_resource")) {
-    history.emplace(value_of(resource, "id"), resource);
+  return tree.histories[uname];
+}
+
+void remove_history(Document::Tree& tree, const pugi::xml_node& state, pugi::xml_node history) {
+  if (const auto index = tree.histories.find(state.attribute("uname").value());
+      index != tree.histories.end()) {
+    index->second.erase(history.attribute("id").value());
   }
-  return history;
+  if (tree.has_duplicate_histories) {
+    tree.forget_indexes();
+  }
+  history.parent().remove_child(history);
 }
 
 pugi::xml_node make_lrm_resource(Document::Tree& tree, const std::string& uname,
@@ -245,6 +271,17 @@ void write_lock(pugi::xml_node resource, const OperationRecord& record) {
 
 }  // namespace
 
+pugi::xml_node find_history(const Document::Tree& tree, const std::string& uname,
+                            const std::string& id) {
+  index_histories(tree, uname);
+  const auto of_node = tree.histories.find(uname);
+  if (of_node == tree.histories.end()) {
+    return {};
+  }
+  const auto found = of_node->second.find(id);
+  return found == of_node->second.end() ? pugi::xml_node() : found->second;
+}
+
 pugi::xml_node resource_history(Document::Tree& tree, const std::string& uname,
                                 const std::string& id) {
   pugi::xml_node& resource = history_of(tree, uname)[id];
@@ -350,7 +387,7 @@ void forget_operation(Document& document, const std::string& node, const std::st
 void forget_failure(Document& document, const std::string& node, const std::string& resource) {
   Document::Tree& tree = TreeAccess::of(document);
   for_each_node_state(tree, node, [&](const pugi::xml_node& state) {
-    pugi::xml_node resources = state.child("lrm").child("lrm_resources");
+    const pugi::xml_node resources = state.child("lrm").child("lrm_resources");
     pugi::xml_node next;
     for (pugi::xml_node history = resources.child("lrm_resource"); history; history = next) {
       next = history.next_sibling("lrm_resource");
@@ -365,8 +402,7 @@ void forget_failure(Document& document, const std::string& node, const std::stri
       }
       if (!history.first_child() && !history.attribute(kShutdownLock) &&
           !history.attribute(kArrivingFrom) && !history.attribute(kUnprobed)) {
-        resources.remove_child(history);
-        tree.forget_indexes();
+        remove_history(tree, state, history);
       }
     }
   });
@@ -389,13 +425,16 @@ void simplify_history(Document& document) {
 void forget_resource(Document& document, const std::string& node, const std::string& resource) {
   Document::Tree& tree = TreeAccess::of(document);
   for_each_node_state(tree, node, [&](const pugi::xml_node& state) {
-    pugi::xml_node resources = state.child("lrm").child("lrm_resources");
-    while (const pugi::xml_node old = child_with(resources, "lrm_resource", "id", resource)) {
-      resources.remove_child(old);
-    }
-    if (const auto index = tree.histories.find(state.attribute("uname").value());
-        index != tree.histories.end()) {
-      index->second.erase(resource);
+    const auto next = [&] {
+      const pugi::xml_node indexed =
+          node.empty() ? pugi::xml_node() : find_history(tree, node, resource);
+      return node.empty() || tree.has_duplicate_histories
+                 ? child_with(state.child("lrm").child("lrm_resources"), "lrm_resource", "id",
+                              resource)
+                 : indexed;
+    };
+    while (const pugi::xml_node history = next()) {
+      remove_history(tree, state, history);
     }
   });
   document.count_status_update();

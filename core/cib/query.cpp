@@ -28,22 +28,9 @@ pugi::xml_node histories_of(const Document& document, const std::string& node) {
       .child("lrm_resources");
 }
 
-/// Builds the node's index if it is missing, because each change queries the history of every
-/// monitor.
 pugi::xml_node history_of(const Document& document, const std::string& node,
                           const std::string& resource) {
-  auto& indexed = TreeAccess::of(document).histories;
-  if (!indexed.contains(node)) {
-    for (const pugi::xml_node& history : histories_of(document, node).children("lrm_resource")) {
-      indexed[node].emplace(value_of(history, "id"), history);
-    }
-  }
-  const auto of_node = indexed.find(node);
-  if (of_node == indexed.end()) {
-    return {};
-  }
-  const auto found = of_node->second.find(resource);
-  return found == of_node->second.end() ? pugi::xml_node() : found->second;
+  return find_history(TreeAccess::of(document), node, resource);
 }
 
 bool is_true(const std::string& value) {

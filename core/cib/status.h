@@ -40,7 +40,11 @@ pugi::xml_node find_node_state(const Document::Tree& tree, const std::string& un
 pugi::xml_node node_state(Document::Tree& tree, const std::string& uname,
                           const std::string& id = {});
 
-/// The lrm_resource of that id, made if missing.
+/// The lrm_resource of that id, or null. Only the first call for a node reads all of its history.
+pugi::xml_node find_history(const Document::Tree& tree, const std::string& uname,
+                            const std::string& id);
+
+/// The same, made if missing.
 pugi::xml_node resource_history(Document::Tree& tree, const std::string& uname,
                                 const std::string& id);
 void write_agent(pugi::xml_node history, const model::AgentName& agent);

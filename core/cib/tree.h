@@ -31,6 +31,9 @@ struct Document::Tree {
   std::optional<Marks> marks;
   /// By uname. Emptied by everything that may remove history behind its back.
   mutable std::unordered_map<std::string, ResourceHistory> histories;
+  /// A node in `histories` has two node_states, or two histories of one resource. Only an edit of
+  /// the status can cause that. The index has the first of each.
+  mutable bool has_duplicate_histories = false;
   /// The transient attributes by name, for each set in which a failure was counted: those can have
   /// thousands. Emptied by every change of an attribute outside transient.cpp.
   std::map<pugi::xml_node, std::unordered_map<std::string, pugi::xml_node>> attributes;
@@ -44,6 +47,7 @@ struct Document::Tree {
   int line_of(const pugi::xml_node& node) const;
   void forget_indexes() {
     histories.clear();
+    has_duplicate_histories = false;
     attributes.clear();
   }
   void forget_lines() { marks.reset(); }

@@ -148,7 +148,7 @@ Result<Snapshot> CibAccess::load_whole(const ipc::QueryStatus& query) const {
   if (!reply) {
     return reply.error();
   }
-  constexpr std::size_t kTreeAndState = 4;  // times the text
+  constexpr std::size_t kTreeAndState = 5;  // times the text
   expect_memory(kTreeAndState * reply->cib.size());
   auto parsed = cib::parse_compact_text(std::move(reply->cib));
   if (!parsed) {

@@ -58,6 +58,11 @@ std::string preferred_id(const Element& element, const std::string& parent) {
                                                   : tag);
 }
 
+bool needs_id(const Element& element) {
+  return element.before == nullptr && element.kind->generates_id && !element.has("id") &&
+         !element.has("id-ref");
+}
+
 /// Maps each used ID to the last suffix that was tried for it.
 using UsedIds = std::unordered_map<std::string, int>;
 
@@ -66,8 +71,7 @@ void generate_below(Element& parent, const std::string& prefix, UsedIds& used) {
     if (element.kind == nullptr) {
       continue;
     }
-    if (element.kind->generates_id && !element.has("id") && !element.has("id-ref") &&
-        element.before == nullptr) {
+    if (needs_id(element)) {
       const std::string preferred = parent.is("node") && element.is("instance_attributes")
                                         ? prefix
                                         : only_id_characters(preferred_id(element, prefix));
@@ -87,6 +91,11 @@ void generate_below(Element& parent, const std::string& prefix, UsedIds& used) {
 }  // namespace
 
 void generate_ids(Element& target, const Element& current) {
+  bool is_needed = false;
+  for_each_element(target, [&](const Element& each) { is_needed = is_needed || needs_id(each); });
+  if (!is_needed) {
+    return;
+  }
   UsedIds used;
   const auto note = [&used](const Element& element) {
     for (const Element& child : element.children) {

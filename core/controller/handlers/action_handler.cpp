@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/controller/handlers/action_handler.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "core/base/format.h"
@@ -40,8 +39,10 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
       parts_.local.run(action);
     }
   }
-  if (std::any_of(message.actions.begin(), message.actions.end(), only_changes_status)) {
-    parts_.local.align_monitors_with_history();
+  for (const DispatchedAction& action : message.actions) {
+    if (only_changes_status(action)) {
+      parts_.local.align_monitors_with_history(action.resource);  // It covers a clone's instances.
+    }
   }
 }
 

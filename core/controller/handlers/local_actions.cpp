@@ -108,18 +108,22 @@ void LocalActions::probe_hidden(const std::vector<std::string>& started) {
   }
 }
 
-void LocalActions::align_monitors_with_history() {
+void LocalActions::align_monitors_with_history(std::string_view prefix) {
   if (parts_.local.recurring() == 0) {
     return;
   }
-  node_.emit(parts_.local.keep_only([this](const DispatchedAction& action) {
-    return node_.in_flight().contains(action.key) ||
-           cib::has_recurring_history(node_.cib(), node_.self().name, action.resource, action.task,
-                                      action.interval);
-  }));
-  parts_.local.report_again([this](const std::string& resource) {
-    return !cib::has_failed(node_.cib(), node_.self().name, resource);
-  });
+  node_.emit(parts_.local.keep_only(
+      [this](const DispatchedAction& action) {
+        return node_.in_flight().contains(action.key) ||
+               cib::has_recurring_history(node_.cib(), node_.self().name, action.resource,
+                                          action.task, action.interval);
+      },
+      prefix));
+  parts_.local.report_again(
+      [this](const std::string& resource) {
+        return !cib::has_failed(node_.cib(), node_.self().name, resource);
+      },
+      prefix);
 }
 
 /// A failure may still be on its way to the CIB, so the next heartbeat triggers a second look.

@@ -30,8 +30,9 @@ class LocalActions {
   void finished(const model::ActionOutcome& outcome);
   /// Probes the `started` resources that have no history and that no plan would probe.
   void probe_forgotten(const std::vector<std::string>& started);
-  /// Ends the monitors that the history lacks, and repeats the failures that it has lost.
-  void align_monitors_with_history();
+  /// Ends the monitors that the history lacks, and repeats the failures that it has lost. A
+  /// `prefix` of the resources' names limits the work.
+  void align_monitors_with_history(std::string_view prefix = {});
 
   /// For AgentsChanged.
   void review_agents();

@@ -230,8 +230,11 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   return result;
 }
 
-void LocalOperations::report_again(const std::function<bool(const std::string&)>& is_forgotten) {
-  for (auto& [timer, entry] : recurring_) {
+void LocalOperations::report_again(const std::function<bool(const std::string&)>& is_forgotten,
+                                   std::string_view prefix) {
+  for (auto each = timers_.lower_bound({prefix, {}});
+       each != timers_.end() && each->first.resource.starts_with(prefix); ++each) {
+    Recurring& entry = recurring_.at(each->second);
     if (entry.failed && is_forgotten(std::string(entry.action.resource()))) {
       entry.reported = entry.failed = false;
     }
@@ -374,9 +377,10 @@ OperationCancelled LocalOperations::cancel(const DispatchedAction& action,
 }
 
 std::vector<Effect> LocalOperations::keep_only(
-    const std::function<bool(const DispatchedAction&)>& wanted) {
+    const std::function<bool(const DispatchedAction&)>& wanted, std::string_view prefix) {
   std::vector<Effect> effects;
-  for (auto entry = timers_.begin(); entry != timers_.end();) {
+  for (auto entry = timers_.lower_bound({prefix, {}});
+       entry != timers_.end() && entry->first.resource.starts_with(prefix);) {
     const auto here = entry++;
     if (!wanted(recurring_.at(here->second).action.unpacked())) {
       const std::string resource(here->first.resource);

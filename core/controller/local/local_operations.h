@@ -61,7 +61,9 @@ class LocalOperations {
   std::vector<Effect> changed(const std::string& resource, TimePoint now);
 
   /// A monitor whose failure the cluster has forgotten reports its next result, changed or not.
-  void report_again(const std::function<bool(const std::string& resource)>& is_forgotten);
+  /// Only resources whose names begin with `prefix` are examined.
+  void report_again(const std::function<bool(const std::string& resource)>& is_forgotten,
+                    std::string_view prefix = {});
 
   /// Ends one recurring operation; false if there is none.
   bool cancel(const std::string& resource, const std::string& operation, Duration interval,
@@ -70,8 +72,9 @@ class LocalOperations {
   /// The same for an ordered "cancel"; gives its answer.
   OperationCancelled cancel(const DispatchedAction& action, std::vector<Effect>& effects);
 
-  /// Ends the recurring operations for which `wanted` says no.
-  std::vector<Effect> keep_only(const std::function<bool(const DispatchedAction&)>& wanted);
+  /// Ends the recurring operations that are not `wanted`, of the resources with that prefix.
+  std::vector<Effect> keep_only(const std::function<bool(const DispatchedAction&)>& wanted,
+                                std::string_view prefix = {});
 
   /// Ends everything recurring and forgets who waits for what still runs.
   std::vector<Effect> abandon();

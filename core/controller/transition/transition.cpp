@@ -563,6 +563,9 @@ void Transition::release(std::vector<std::size_t> free) {
       free.insert(free.end(), next.begin(), next.end());
     } else if (!is_held(action)) {
       ready_[action.node].emplace(-action.priority, index);
+      if (is_probe(action)) {
+        ready_probes_[action.node].emplace(-action.priority, index);
+      }
     }
   }
 }
@@ -598,7 +601,7 @@ std::optional<std::size_t> Transition::next_of(Only only, const ActionBudget& bu
                : action.task == "monitor" || action.kind == model::ActionKind::fence ||
                      opens_connection(action);
   };
-  for (const auto& [node, waiting] : ready_) {
+  for (const auto& [node, waiting] : only == Only::probes ? ready_probes_ : ready_) {
     const auto found =
         budget.on(node) ? std::find_if(waiting.begin(), waiting.end(), fits) : waiting.end();
     if (found != waiting.end()) {
@@ -613,10 +616,7 @@ bool Transition::is_probing(const std::string& node) const {
     const model::GraphAction& action = graph_.actions[entry.second];
     return is_probe(action) && action.node == node;
   };
-  const auto waiting = ready_.find(node);
-  return std::any_of(keys_.begin(), keys_.end(), probes_node) ||
-         (waiting != ready_.end() &&
-          std::any_of(waiting->second.begin(), waiting->second.end(), probes_node));
+  return ready_probes_.contains(node) || std::ranges::any_of(keys_, probes_node);
 }
 
 void Transition::begin(std::size_t index, const std::string& key) {
@@ -632,10 +632,12 @@ void Transition::begin(std::size_t index, const std::string& key) {
 
 void Transition::unready(std::size_t index) {
   const model::GraphAction& action = graph_.actions[index];
-  if (const auto waiting = ready_.find(action.node); waiting != ready_.end()) {
-    waiting->second.erase({-action.priority, index});
-    if (waiting->second.empty()) {
-      ready_.erase(waiting);
+  for (std::map<std::string, Ready>* by_node : {&ready_, &ready_probes_}) {
+    if (const auto waiting = by_node->find(action.node); waiting != by_node->end()) {
+      waiting->second.erase({-action.priority, index});
+      if (waiting->second.empty()) {
+        by_node->erase(waiting);
+      }
     }
   }
 }
@@ -673,16 +675,20 @@ bool Transition::withhold(const std::set<std::string>& resources) {
   for (const std::string& resource : resources) {
     names.insert(without_number(resource));
   }
-  std::size_t dropped = 0;
-  for (auto& [node, waiting] : ready_) {
-    dropped += std::erase_if(waiting, [&](const auto& entry) {
-      const model::GraphAction& action = graph_.actions[entry.second];
-      return action.task == "promote" || action.task == "do_shutdown" ||
-             (names.contains(without_number(action.resource)) && !is_notification(action, "post"));
-    });
+  std::vector<std::size_t> dropped;
+  for (const auto& [node, waiting] : ready_) {
+    for (const auto& [priority, index] : waiting) {
+      const model::GraphAction& action = graph_.actions[index];
+      if (action.task == "promote" || action.task == "do_shutdown" ||
+          (names.contains(without_number(action.resource)) && !is_notification(action, "post"))) {
+        dropped.push_back(index);
+      }
+    }
   }
-  std::erase_if(ready_, [](const auto& entry) { return entry.second.empty(); });
-  return dropped > 0;
+  for (const std::size_t index : dropped) {
+    unready(index);
+  }
+  return !dropped.empty();
 }
 
 bool Transition::ended() const {

@@ -132,7 +132,7 @@ class Transition {
   /// The actions that were in flight before and are not in this graph.
   const std::set<std::string>& unwanted() const { return unwanted_; }
   bool has_ready() const { return !ready_.empty(); }
-  bool has_ready_probe() const { return next_of(Only::probes, ActionBudget(1, 1, {})).has_value(); }
+  bool has_ready_probe() const { return !ready_probes_.empty(); }
   /// Whether a probe on that node is in flight or ready to start.
   bool is_probing(const std::string& node) const;
   /// Nothing is in flight and nothing can start any more.
@@ -181,6 +181,8 @@ class Transition {
   model::TransitionGraph graph_;
   std::vector<Step> steps_;             ///< of the graph's actions, in their order
   std::map<std::string, Ready> ready_;  ///< by node; no empty ones
+  /// The probes in `ready_`. Thousands of other actions may precede them there.
+  std::map<std::string, Ready> ready_probes_;
   std::map<std::string, std::size_t> keys_;
   std::set<std::string> last_keys_;               ///< see replan_after()
   std::vector<std::vector<std::size_t>> inputs_;  ///< by step; empty until a Barrier needs them

@@ -230,6 +230,26 @@ TEST(History, ForgetsWhatItIsToldTo) {
   EXPECT_EQ(entries(document).size(), 1U);
 }
 
+TEST(History, ForgetsEveryCopyOfAResourceOnOneNode) {
+  const std::string vip = R"(<lrm_resource id="VIP"/>)";
+  const auto state = [](const std::string& node, const std::string& histories) {
+    return "<node_state uname=\"" + node + "\"><lrm><lrm_resources>" + histories +
+           "</lrm_resources></lrm></node_state>";
+  };
+  const std::string others = state("node2", R"(<lrm_resource id="VIP" type="Kept"/>)");
+  for (const std::string& status :
+       {state("node1", vip), state("node1", vip + vip), state("node1", vip) + state("node1", vip),
+        state("node1", "") + state("node1", vip)}) {
+    auto document = Document::parse("<cib><status>" + status + others + "</status></cib>", "cib");
+    ASSERT_TRUE(document) << document.error().context;
+    forget_resource(*document, "node1", "VIP");
+    EXPECT_THAT(document->text(), Not(HasSubstr(vip))) << status;
+    EXPECT_THAT(document->text(), HasSubstr("Kept"));
+    record_operation(*document, probe_of_vip());
+    EXPECT_THAT(entries(*document), testing::ElementsAre("VIP_last_0=7")) << status;
+  }
+}
+
 TEST(History, FindsTheResourceAgainAfterAnEditRemovedItsHistory) {
   Document document;
   record_operation(document, probe_of_vip());
