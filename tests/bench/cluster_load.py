@@ -52,10 +52,10 @@ def designated_controller(lab, admin):
     return lab.hosts[admin.type("node1", "mainstay status").out.split("Current DC: ")[1].split()[0]]
 
 
-def measure(lab, admin, count):
+def measure(lab, admin, count, totem):
     admin.shows_commands = False
     lab.boot_all()
-    admin.type("node1", "mainstay cluster setup load node1 node2 --start --wait=90")
+    admin.type("node1", f"mainstay cluster setup load node1 node2 {'totem ' + totem if totem else ''} --start --wait=90")
     admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]")
     admin.configure_fencing(list(lab.hosts))
     host = designated_controller(lab, admin)
@@ -84,6 +84,11 @@ def measure(lab, admin, count):
     assert not lab.bmcs.switched, "a node was fenced"
 
 
+def add_options(parser):
+    parser.add_argument("--count", type=int, default=10_000)
+    parser.add_argument("--totem", help="an option of corosync, such as seqno_unchanged_const=2")
+
+
 if __name__ == "__main__":
-    given = script_options(__doc__, lambda parser: parser.add_argument("--count", type=int, default=10_000))
-    sys.exit(run_lab(["node1", "node2"], lambda lab, admin: measure(lab, admin, given.count), chosen_debs(given), given.keep))
+    given = script_options(__doc__, add_options)
+    sys.exit(run_lab(["node1", "node2"], lambda lab, admin: measure(lab, admin, given.count, given.totem), chosen_debs(given), given.keep))

@@ -1,18 +1,21 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Pacemaker and mainstay, one after the other, on the same two booted hosts with the same CIB, client and faults.
+"""Measures the downtime of moves and recoveries, and the idle CPU time, of Pacemaker and of one or more mainstay packages.
 
-Needs root, out/mainstay_*.deb (packaging/build deb) and Debian's pacemaker. Prints a table in Markdown, median and worst of
---rounds, and writes it to --table. Exit 0 if both went through, 77 if this machine cannot boot hosts.
+Each cluster manager has two booted hosts, with the same CIB, client and faults. The clusters take turns in each round, so that other
+load affects all of them equally. Requires root and Debian's pacemaker. Exits with 77 if this machine cannot boot hosts.
 """
 
 import argparse
+import collections
+import contextlib
+import dataclasses
 import os
 import re
-import shutil
 import statistics
 import sys
 import time
+from collections.abc import Callable, Iterator
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "lab"))
@@ -22,8 +25,8 @@ from harness.lab import Lab  # noqa: E402
 from harness.running import built_package  # noqa: E402
 
 VIP = "192.168.56.10"
-IDLE_S = 60
 REMOVE = f"ip addr del {VIP}/24 dev eth1"
+KILL = "systemctl kill --signal=SIGKILL apache2"
 MONITOR = '<operations><op id="{0}-monitor" name="monitor" interval="10s"/></operations>'
 ADDRESS = f"""<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="VIP-ia">
 <nvpair id="VIP-ip" name="ip" value="{VIP}"/><nvpair id="VIP-mask" name="cidr_netmask" value="24"/>
@@ -33,7 +36,7 @@ TOGETHER = """<rsc_colocation id="with" rsc="Web" with-rsc="VIP" score="INFINITY
 <rsc_order id="then" first="VIP" then="Web"/>"""
 
 
-def cib(epoch, resources, constraints):
+def cib(epoch: int, resources: str, constraints: str) -> str:
     return f"""<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" admin_epoch="0" epoch="{epoch}" num_updates="0">
 <configuration><crm_config><cluster_property_set id="cib-bootstrap-options">
 <nvpair id="o-fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -44,152 +47,183 @@ def cib(epoch, resources, constraints):
 """
 
 
-class Peer:
-    """One cluster manager: how it is started, told and asked."""
+@dataclasses.dataclass(frozen=True)
+class Manager:
+    unit: str
+    push: str
+    status: str
+    standby: str
+    unstandby: str
+    cleanup: str
 
-    def __init__(self, name, unit, push, status, standby, cleanup):
-        self.name, self.unit = name, unit
-        self.push, self.status, self.standby, self.cleanup = push, status, standby, cleanup
+
+PACEMAKER = Manager("pacemaker", "cibadmin --replace --xml-file", "crm_mon -1", "crm_standby -v on -N", "crm_standby -v off -N",
+                    "crm_resource --cleanup")
+MAINSTAY = Manager("mainstayd", "mainstay cib push", "mainstay status", "mainstay node standby", "mainstay node unstandby",
+                   "mainstay resource cleanup")
 
 
-PEERS = (Peer("Pacemaker", "pacemaker", "cibadmin --replace --xml-file {}", "crm_mon -1", "crm_standby -N {} -v {}",
-              "crm_resource --cleanup"),
-         Peer("mainstay", "mainstayd", "mainstay cib push {}", "mainstay status",
-              "mainstay node {1} {0}", "mainstay resource cleanup"))
+class Cluster:
+    """Two booted hosts that run one cluster manager. The methods that measure return milliseconds."""
+
+    def __init__(self, name: str, manager: Manager, lab: Lab, rounds: int) -> None:
+        self.name, self.manager, self.lab, self.rounds = name, manager, lab, rounds
+        self.resources: list[str] = []
+        self.first = lab.hosts["node1"]
+        lab.boot_all()
+        self.first.run("mainstay cluster setup compare node1 node2")
+        self.everywhere(f"systemctl start --no-block corosync {manager.unit}")
+
+    def everywhere(self, command: str) -> list[str]:
+        return [host.run(command).out for host in self.lab.hosts.values()]
+
+    def await_status(self, condition: Callable[[str], object]) -> str:
+        return str(wait_for_answer(self.first, self.manager.status, lambda answer: condition(answer.out), 120).out)
+
+    def home(self) -> str:
+        """Waits until all resources are started on one node, and returns that node."""
+        def node_in(status: str) -> str:
+            nodes = re.findall(rf"\* (?:{'|'.join(self.resources)})\s.*Started (\S+)", status)
+            return nodes[0] if len(nodes) == len(self.resources) and len(set(nodes)) == 1 else ""
+
+        return node_in(self.await_status(node_in))
+
+    def configure(self, text: str) -> None:
+        self.resources = re.findall(r'<primitive id="(\w+)"', text)
+        with open(self.first.root + "/root/compare.xml", "w", encoding="utf-8") as file:
+            file.write(text)
+        self.await_status(lambda status: "Online: [ node1 node2 ]" in status)
+        self.first.run(f"{self.manager.push} /root/compare.xml")
+        self.await_status(lambda status: "Web" in self.resources or "Web" not in status)
+        self.home()
+
+    @contextlib.contextmanager
+    def client(self) -> Iterator[float]:
+        """Yields the time of the first response. The client runs only meanwhile, so that it does not slow down the other clusters."""
+        self.lab.client.start(VIP)
+        try:
+            self.lab.client.wait_answer(time.monotonic())
+            yield time.monotonic()
+        finally:
+            self.lab.client.stop()
+            os.remove(self.lab.client.record)
+
+    def downtime(self, begin: float, node: str) -> float:
+        self.lab.client.wait_answer(time.monotonic(), node)
+        if self.home() != node:
+            raise LabError(f"{self.name}: the resources are not on {node}")
+        return 1000 * float(self.lab.client.longest_gap(begin, settle=0.2))
+
+    def command(self, node: str, command: str) -> None:
+        """Polling would take CPU time from the recovery, so it begins when a quick one is over."""
+        self.lab.hosts[node].run(f"{command} && sleep 0.5")
+
+    def move(self) -> float:
+        source = self.home()
+        target, = set(self.lab.hosts) - {source}
+        with self.client() as begin:
+            self.command(source, f"{self.manager.standby} {source}")
+            result = self.downtime(begin, target)
+        self.first.run(f"{self.manager.unstandby} {source}")
+        return result
+
+    def recover(self, resource: str, fault: str) -> float:
+        node = self.home()
+        with self.client() as begin:
+            self.command(node, fault)
+            self.await_status(lambda status: re.search(rf"\* {resource}[ _].*monitor.* on {node}", status))
+            self.home()
+            result = self.downtime(begin, node)
+        self.first.run(self.manager.cleanup)
+        self.await_status(lambda status: "Failed Resource Actions" not in status)
+        return result
+
+    def restart_by_hand(self) -> float:
+        node = self.home()
+        with self.client() as begin:
+            self.command(node, "systemctl stop apache2 && systemctl start apache2")
+            return self.downtime(begin, node)
+
+    def start_by_hand(self) -> float:
+        script = "systemctl stop apache2; sleep 0.3; begin=$EPOCHREALTIME; systemctl start apache2 && echo $begin $EPOCHREALTIME"
+        begin, end = self.lab.hosts[self.home()].run(script).out.split()
+        return 1000 * (float(end) - float(begin))
+
+    def cpu_time(self) -> float:
+        texts = self.everywhere(f"cat /sys/fs/cgroup/system.slice/{self.manager.unit}.service/cpu.stat")
+        return sum(int(text.split()[1]) for text in texts) / 1000
+
+
+WITH_APACHE: dict[str, Callable[[Cluster], float]] = {
+    "Planned move of the address and Apache": Cluster.move,
+    "Apache is killed": lambda cluster: cluster.recover("Web", KILL),
+    "The address is removed, and Apache restarts with it": lambda cluster: cluster.recover("VIP", REMOVE)}
+ADDRESS_ALONE: dict[str, Callable[[Cluster], float]] = {
+    "Planned move of the address alone": Cluster.move,
+    "The address is removed, as the only resource": lambda cluster: cluster.recover("VIP", REMOVE),
+    "Apache is stopped and started by hand": Cluster.restart_by_hand,
+    "Duration of `systemctl start apache2`": Cluster.start_by_hand}
 
 
 class Comparison:
-    def __init__(self, lab, rounds):
-        self.lab, self.rounds = lab, rounds
-        self.nodes = list(lab.hosts.values())
-        self.figures = {}  # what -> {peer: [seconds]}
+    def __init__(self, clusters: list[Cluster]) -> None:
+        self.clusters = clusters
+        self.figures: dict[str, dict[str, list[float]]] = collections.defaultdict(lambda: collections.defaultdict(list))
 
-    def note(self, what, peer, value):
-        self.figures.setdefault(what, {}).setdefault(peer.name, []).append(value)
-        print(f"{peer.name}: {what}: {value:.3f}", flush=True)
+    def record(self, row: str, cluster: Cluster, value: float) -> None:
+        self.figures[row][cluster.name].append(value)
+        print(f"{cluster.name}: {row}: {value:.3f}", flush=True)
 
-    def everywhere(self, command):
-        for host in self.nodes:
-            host.run(command, timeout=300)
+    def idle(self, minutes: int) -> None:
+        time.sleep(15)  # The daemons compact their state some seconds after a change.
+        for _ in range(minutes):
+            before = [(cluster.cpu_time(), time.monotonic()) for cluster in self.clusters]
+            time.sleep(60)
+            for cluster, (used, begin) in zip(self.clusters, before):
+                self.record("CPU time of both nodes in an idle second", cluster, (cluster.cpu_time() - used) / (time.monotonic() - begin))
 
-    def started_on(self, peer, resources):
-        """The node on which all of them are Started, once it is so."""
-        def place(answer):
-            nodes = {(re.search(rf"\* {name}\s.*Started (\S+)", answer.out) or [None, None])[1] for name in resources}
-            return nodes.pop() if len(nodes) == 1 and None not in nodes else None
+    def take_turns(self, events: dict[str, Callable[[Cluster], float]]) -> None:
+        for number in range(max(cluster.rounds for cluster in self.clusters)):
+            for row, measure in events.items():
+                for cluster in self.clusters:
+                    if number < cluster.rounds:
+                        cluster.everywhere("systemctl reset-failed")  # systemd allows five starts in 10 s.
+                        self.record(row, cluster, measure(cluster))
 
-        return place(wait_for_answer(self.nodes[0], peer.status, place, 120))
+    def run(self, idle_minutes: int) -> None:
+        for cluster in self.clusters:
+            cluster.configure(cib(1000, ADDRESS + WEB, TOGETHER))
+        self.idle(idle_minutes)
+        self.take_turns(WITH_APACHE)
+        for cluster in self.clusters:
+            cluster.configure(cib(1_000_000, ADDRESS, ""))
+            cluster.everywhere("systemctl start apache2")
+        self.take_turns(ADDRESS_ALONE)
 
-    def configure(self, peer, text, resources):
-        path = "/root/compare.xml"
-        with open(self.nodes[0].root + path, "w", encoding="utf-8") as file:
-            file.write(text)
-        wait_for_answer(self.nodes[0], peer.status, lambda answer: re.search(r"Online: \[ node1 node2 \]", answer.out), 120)
-        self.nodes[0].run(peer.push.format(path))
-        return self.started_on(peer, resources)
-
-    def gap(self, what, peer, resources, host, command, failed=None):
-        """Runs a command on a host; how long the page was away until it is there again and all has settled.
-
-        A command that moves the resources brings the page to the other host; one that breaks `failed` makes the peer
-        tell of a failed monitor and recover it on the same host.
-        """
-        begin = time.monotonic()
-        self.lab.client.wait_answer(begin)
-        self.lab.hosts[host].run(command)
-        target = host if failed else next(name for name in self.lab.hosts if name != host)
-        if failed:
-            told = rf"\* {failed} .*monitor on {host}"
-            wait_for_answer(self.nodes[0], peer.status, lambda answer: re.search(told, answer.out), 60)
-        else:
-            self.lab.client.wait_answer(begin, target)
-        if self.started_on(peer, resources) != target:
-            raise LabError(f"{peer.name}: {what}: not on {target}")
-        self.lab.client.wait_answer(time.monotonic(), target)
-        self.note(what, peer, self.lab.client.longest_gap(begin))
-
-    def moves(self, what, peer, resources):
-        for _ in range(self.rounds):
-            home = self.started_on(peer, resources)
-            self.gap(what, peer, resources, home, self.standby(peer, home, True))
-            self.lab.hosts[home].run(self.standby(peer, home, False))
-
-    @staticmethod
-    def standby(peer, node, away):
-        words = ("on", "off") if peer.name == "Pacemaker" else ("standby", "unstandby")
-        return peer.standby.format(node, words[0] if away else words[1])
-
-    def faults(self, what, peer, resources, failed, command):
-        for _ in range(self.rounds):
-            self.gap(what, peer, resources, self.started_on(peer, resources), command, failed)
-            self.nodes[0].run(peer.cleanup)
-            wait_for_answer(self.nodes[0], peer.status, lambda answer: "Failed Resource Actions" not in answer.out, 60)
-
-    def idle_cpu(self, peer):
-        def used():
-            files = f"/sys/fs/cgroup/system.slice/{peer.unit}.service/cpu.stat"
-            return sum(int(re.search(r"usage_usec (\d+)", host.run(f"cat {files}").out)[1]) for host in self.nodes)
-
-        before, begin = used(), time.monotonic()
-        while time.monotonic() - begin < IDLE_S:
-            time.sleep(1)  # what is measured is that nothing happens
-        self.note("idle CPU with two 10 s monitors, both hosts, ms per second", peer,
-                  (used() - before) / 1000 / (time.monotonic() - begin))
-
-    def run(self, peer):
-        print(f"== {peer.name}", flush=True)
-        begin = time.monotonic()
-        self.everywhere(f"systemctl start --no-block corosync {peer.unit}")
-        both = ("VIP", "Web")
-        self.configure(peer, cib(1000, ADDRESS + WEB, TOGETHER), both)
-        self.note("from nothing to the page, s", peer, time.monotonic() - begin)
-        self.lab.client.start(VIP)
-        self.lab.client.wait_answer(time.monotonic())
-        self.idle_cpu(peer)
-        self.moves("planned move of VIP and Web", peer, both)
-        self.faults("apache killed with SIGKILL", peer, both, "Web", "systemctl kill --signal=SIGKILL apache2")
-        self.faults("VIP removed, which restarts Web too", peer, both, "VIP", REMOVE)
-        self.configure(peer, cib(2000, ADDRESS, ""), ("VIP",))
-        wait_for_answer(self.nodes[0], peer.status, lambda answer: "Web" not in answer.out, 60)
-        self.everywhere("systemctl start apache2")
-        self.lab.client.wait_answer(time.monotonic())
-        self.moves("planned move of VIP alone", peer, ("VIP",))
-        self.faults("VIP removed, alone", peer, ("VIP",), "VIP", REMOVE)
-        self.lab.client.stop()
-        self.everywhere(f"systemctl stop {peer.unit}")
-        self.everywhere("systemctl stop corosync apache2; rm -rf /var/lib/pacemaker/cib/* /var/lib/mainstay/cib/*")
-
-    def table(self):
-        lines = ["| what | " + " | ".join(f"{peer.name}: median | worst" for peer in PEERS) + " |",
-                 "|---|" + "---|---|" * len(PEERS)]
-        for what, by_peer in self.figures.items():
-            cells = []
-            for peer in PEERS:
-                values = by_peer.get(peer.name, [])
-                cells += [f"{statistics.median(values):.3f}", f"{max(values):.3f}"] if values else ["-", "-"]
-            lines.append(f"| {what} | " + " | ".join(cells) + " |")
-        return "\n".join(lines) + "\n"
+    def print_table(self) -> None:
+        print("| Milliseconds | " + " | ".join(f"{cluster.name}: median | maximum" for cluster in self.clusters) + " |")
+        print("|---|" + "--:|--:|" * len(self.clusters))
+        for row, values in self.figures.items():
+            cells = [summary(values[cluster.name]) for cluster in self.clusters for summary in (statistics.median, max)]
+            print(f"| {row} | " + " | ".join(f"{cell:.{2 if cell < 10 else 0}f}" for cell in cells) + " |")
 
 
-def main():
+def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
-    parser.add_argument("--rounds", type=int, default=10, help="how often each fault and move")
-    parser.add_argument("--table", help="write the table to this file")
+    parser.add_argument("baselines", nargs="*", metavar="DEB", help="other mainstay packages, besides the newest in out/")
+    parser.add_argument("--rounds", type=int, default=20, help="the number of times that each event occurs")
+    parser.add_argument("--pacemaker-rounds", type=int, default=3, help="the same for Pacemaker; 0 omits it")
+    parser.add_argument("--idle-minutes", type=int, default=2, help="the number of measurements of the idle CPU time")
     options = parser.parse_args()
-    if shutil.which("pacemakerd") is None:
-        print("skipped: no pacemaker here (Debian: pacemaker)")
-        return 77
     try:
-        with Lab(["node1", "node2"], debs=[built_package("mainstay_*.deb")]) as lab:
-            comparison = Comparison(lab, options.rounds)
-            lab.boot_all()
-            lab.hosts["node1"].run("mainstay cluster setup compare node1 node2")
-            for peer in PEERS:
-                comparison.run(peer)
-            print(comparison.table())
-            if options.table:
-                with open(options.table, "w", encoding="utf-8") as file:
-                    file.write(comparison.table())
+        current = built_package("mainstay_*.deb")
+        peers = [(os.path.basename(package), MAINSTAY, package, options.rounds) for package in (current, *options.baselines)]
+        peers.append(("Pacemaker", PACEMAKER, current, options.pacemaker_rounds))
+        with contextlib.ExitStack() as labs:
+            comparison = Comparison([Cluster(name, manager, labs.enter_context(Lab(["node1", "node2"], debs=[package])), rounds)
+                                     for name, manager, package, rounds in peers if rounds > 0])
+            comparison.run(options.idle_minutes)
+            comparison.print_table()
             return 0
     except CannotRun as reason:
         print(f"skipped: cannot boot hosts here: {reason}")

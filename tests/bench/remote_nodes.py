@@ -36,6 +36,8 @@ sleep 0.5; ip address del {VIP}/24 dev eth1; grep -m2 {VIP} <&"$COPROC"; kill $C
 
 
 class Benchmark(ManagedCluster):
+    fence_agent = "fence_ipmilan"  # Pacemaker runs the script, and mainstay its native agent.
+
     def __init__(self, lab, manager, figures):
         super().__init__(lab, manager)
         self.figures = figures

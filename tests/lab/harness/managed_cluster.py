@@ -51,6 +51,8 @@ class ManagedCluster:
 
     Hosts named far* are remote nodes. `members` lists the nodes that are online, cluster nodes first."""
 
+    fence_agent = "fence_recorder"
+
     def __init__(self, lab, manager):
         self.lab, self.manager = lab, manager
         self.members = []
@@ -75,7 +77,7 @@ class ManagedCluster:
 
     def infrastructure_xml(self):
         """The fence devices and the connections."""
-        devices = [self.lab.bmcs.devices_xml(nodes, "fence_recorder", RACE_DELAY) for nodes in (self.cluster_nodes, self.remotes)]
+        devices = [self.lab.bmcs.devices_xml(nodes, self.fence_agent, RACE_DELAY) for nodes in (self.cluster_nodes, self.remotes)]
         return "".join(devices + [f'<primitive id="{node}" class="ocf" provider="pacemaker" type="remote"><operations>'
                                   f'<op id="{node}-monitor" name="monitor" interval="5s" timeout="10s"/>'
                                   f'<op id="{node}-start" name="start" interval="0" timeout="10s"/></operations></primitive>'
