@@ -44,10 +44,11 @@ struct AsioLoop::State : std::enable_shared_from_this<State> {
     Callback callback;
   };
 
+  /// The timers that the callbacks of one round arm share one system call after it.
+  static constexpr TimePoint kFiring = TimePoint::min();
+
   explicit State(boost::asio::io_context& reactor) : wheel(steady_now()), clock(reactor) {}
 
-  /// The Asio timer is moved only forward in time by itself: a cancelled earliest timer costs at
-  /// most one wake-up, re-arming at every cancel would cost a system call each.
   void wake_at(TimePoint time) {
     if (wake && *wake <= time) {
       return;
@@ -64,8 +65,20 @@ struct AsioLoop::State : std::enable_shared_from_this<State> {
     });
   }
 
+  /// On an idle node, waking up for a canceled timer costs far more than this system call.
+  void postpone_wake() {
+    const auto next = wheel.next_due();
+    if (!next) {  // The io_context must be able to run out of work.
+      wake.reset();
+      clock.cancel();
+    } else if (wake && *wake != kFiring && *wake < *next) {
+      wake.reset();
+      wake_at(*next);
+    }
+  }
+
   void fire() {
-    wake = TimePoint::min();  // The timers that the callbacks arm share one system call below.
+    wake = kFiring;
     due.clear();
     wheel.advance_to(steady_now(), due);
     firing.clear();
@@ -122,10 +135,7 @@ timer::TimerId AsioLoop::arm(TimePoint due, Callback callback) {
 bool AsioLoop::cancel(timer::TimerId id) {
   if (state_->wheel.cancel(id)) {
     state_->callbacks[id.index] = nullptr;
-    if (state_->wheel.size() == 0) {  // The io_context must be able to run out of work.
-      state_->wake.reset();
-      state_->clock.cancel();
-    }
+    state_->postpone_wake();
     return true;
   }
   const auto found = std::find_if(state_->firing.begin(), state_->firing.end(),
