@@ -45,12 +45,12 @@ void limit_instances(Reading& reading, Resource& clone) {
   }
   const std::int64_t fit = std::int64_t{nodes_so_far(reading)} * clone.clone_node_max;
   const auto limit = static_cast<int>(std::clamp<std::int64_t>(fit, kAlwaysCreated, kMaxInstances));
-  if (clone.clone_max > limit) {
+  if (clone.clone_max > limit && fit > limit) {  // Otherwise the surplus could not run anyway.
     reading.state.problems.push_back(
         formatted("{} has clone-max={}, but only {} instances are created. Lower clone-max",
                   clone.id, clone.clone_max, limit));
-    clone.clone_max = limit;
   }
+  clone.clone_max = std::min(clone.clone_max, limit);
 }
 
 }  // namespace

@@ -52,6 +52,20 @@ TEST(Verify, SuggestsResourceDiscoveryForManyProbes) {
   EXPECT_THAT(verify_lines(cib), IsEmpty());
 }
 
+TEST(Verify, AcceptsACloneMaxAboveTheNumberOfNodes) {
+  const auto with = [](const test::NvPairs& meta) {
+    return verify_lines(
+        {.epoch = 1,
+         .properties = kNoFencing,
+         .property_set_id = "o",
+         .nodes = {test::Element("node", {{"id", "1"}, {"uname", "node1"}})},
+         .resources = {test::clone("Clone", test::primitive("Inside")).meta(meta)}});
+  };
+  EXPECT_THAT(with({{"clone-max", "2000"}}), IsEmpty());
+  EXPECT_THAT(with({{"clone-max", "20000"}, {"clone-node-max", "20000"}}),
+              ElementsAre(HasSubstr("only 10000 instances")));
+}
+
 TEST(Verify, NamesTheConstraintThatIsIgnored) {
   EXPECT_THAT(errors(kNoFencing, {test::location("Place", "Inside", "node1", "5")}),
               ElementsAre(HasSubstr("Ignoring constraint 'Place', or a part of it: 'Inside'")));
