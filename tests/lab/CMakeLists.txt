@@ -67,6 +67,7 @@ set_tests_properties(night_fast_failover night_switchover_benchmark night_nfs ni
   night_generated_parity_2 night_generated_parity_3 night_generated_parity_remote
   night_first_month_drbd night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
   PROPERTIES RUN_SERIAL ON TIMEOUT 7200)
+set_tests_properties(night_soak PROPERTIES RUN_SERIAL ON TIMEOUT 9000)
 
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.
 set(in_debian ${CMAKE_CURRENT_SOURCE_DIR}/in-debian)

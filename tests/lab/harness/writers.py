@@ -2,9 +2,11 @@
 """Clients that change the configuration from all nodes at once, and the check that no acknowledged change is lost."""
 
 import itertools
+import re
 import threading
 import xml.etree.ElementTree as ET
 
+from . import files
 from .errors import LabError
 from .faults import STORE
 
@@ -17,20 +19,23 @@ TAG = "written"
 class Writers:
     """All writers extend one tag, which is a read-modify-write of one element, and one set of meta attributes."""
 
-    def __init__(self, lab, resource):
-        self._lab, self._resource = lab, resource
+    def __init__(self, hosts, resource):
+        self._hosts, self._resource = hosts, resource
         self._numbers = itertools.count(1)
         self._threads = []
+        self._has_tag = False
         self._done = threading.Event()
         self.acknowledged = []  # (XPath of the element that the change created, the command)
         self.unanswered = []
 
     def prepare(self, host):
+        """Without this call, the writers only set attributes."""
         host.run(f"mainstay tag create {TAG} {self._resource}")
+        self._has_tag = True
 
     def start(self):
         self._done.clear()
-        self._threads = [threading.Thread(target=self._write, args=(host,), daemon=True) for host in self._lab.hosts.values()]
+        self._threads = [threading.Thread(target=self._write, args=(host,), daemon=True) for host in self._hosts]
         for thread in self._threads:
             thread.start()
 
@@ -39,6 +44,15 @@ class Writers:
         self._done.set()
         for thread in self._threads:
             thread.join()
+
+    def remove_changes(self, host):
+        """Returns the configuration to its size before the writers began."""
+        cib = ET.fromstring(host.run("mainstay cib").out)
+        for parent in list(cib.find("configuration").iter()):
+            parent[:] = [child for child in parent if not re.fullmatch(r"[Ww]\d+", child.get("name") or child.get("id", ""))]
+        files.write(host.root, "/root/unwritten.xml", ET.tostring(cib, encoding="unicode"))
+        host.run("mainstay cluster cib-push unwritten.xml --config")
+        self.acknowledged.clear()
 
     def lost(self, host):
         """The acknowledged commands whose change is missing in the node's live CIB."""
@@ -54,7 +68,7 @@ class Writers:
 
     def _changes(self, host):
         number = next(self._numbers)
-        if number % 5 == 0:
+        if number % 5 == 0 and self._has_tag:
             return [(f".//primitive[@id='W{number}']", f"resource create W{number} ocf:heartbeat:Dummy --disabled --no-default-ops"),
                     (f".//tag[@id='{TAG}']/obj_ref[@id='W{number}']", f"tag update {TAG} add W{number}")]
         where = f"resource meta {self._resource}" if number % 2 else f"node attribute {host.name}"

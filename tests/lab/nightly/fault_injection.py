@@ -130,8 +130,8 @@ class Cluster:
 
     def __init__(self, lab, admin, fencing):
         self.lab, self.admin = lab, admin
-        self.nodes = list(lab.hosts)
-        self.writers = Writers(lab, "Web")
+        self.nodes = [name for name in lab.hosts if name.startswith("node")]
+        self.writers = Writers([lab.hosts[name] for name in self.nodes], "Web")
         self.bmcs = lab.bmcs if fencing else None
         self.shared = f"{lab.folder}/shared"
         self.traced = traced_resources.TracedResources(self.shared) if fencing else None
@@ -145,9 +145,9 @@ class Cluster:
         self.lab.boot_all()
         first = self.lab.hosts["node1"]
         first.run(f"mainstay cluster setup testcluster {' '.join(self.nodes)}")
-        for host in self.lab.hosts.values():
-            host.run(f"sed -i 's/^totem {{$/&\\n    token: {TOKEN_S * 1000:.0f}/' /etc/corosync/corosync.conf; "
-                     "systemctl enable corosync mainstayd")
+        for name in self.nodes:
+            self.lab.hosts[name].run(f"sed -i 's/^totem {{$/&\\n    token: {TOKEN_S * 1000:.0f}/' /etc/corosync/corosync.conf; "
+                                     "systemctl enable corosync mainstayd")
         first.run("mainstay cluster start --all")
         self._wait("the cluster to start", lambda: all(self._lacks(name) is None for name in self.nodes))
         for command in (*self._fencing(),
@@ -211,8 +211,8 @@ class Cluster:
         stored = {name: self.lab.hosts[name].run("mainstay cib").out for name in self.nodes}
         if len(set(stored.values())) != 1:
             return "the hosts have different configurations"
-        for name, host in self.lab.hosts.items():
-            lost = self.writers.lost(host) or self.writers.lost_on_disk(host)
+        for name in self.nodes:
+            lost = self.writers.lost(self.lab.hosts[name]) or self.writers.lost_on_disk(self.lab.hosts[name])
             if lost:
                 return f"acknowledged, but missing on {name}: {'; '.join(lost)}"
         return None
@@ -415,6 +415,16 @@ class Cluster:
             elif not report.wrong:
                 report.wrong = f"the address was on two hosts: {text}"
 
+    def print_day(self, seed, report):
+        """Also saves the journals if the day has failed."""
+        what = "; ".join(filter(None, [*(command.line.format(node=host, number="N") for _, host, command in report.commands),
+                                       *map(str, report.faults), report.aim]))
+        print(f"day {report.day}: {what}: page away {report.away:.2f} s, all back after {report.back:.1f} s"
+              + "".join(f"; {double}" for double in report.doubles), flush=True)
+        if report.wrong:
+            print(f"  FAILED: {report.wrong}\n{self.story(report)}\n  options: {', '.join(report.options)}", flush=True)
+            self.admin.save_journals(f"{ROOT}/out/lab/fault_injection/{seed}-{report.day}", shown=0)
+
     def story(self, report):
         """The day as it was seen from outside, in the order of time."""
         begin = report.begin
@@ -491,14 +501,8 @@ def test_fault_injection(request, open_lab, host_names, debs, fencing):
         while left:
             report = cluster.live_through(seed, left.pop(0))
             reports.append(report)
-            what = "; ".join(filter(None, [*(command.line.format(node=host, number="N") for _, host, command in report.commands),
-                                           *map(str, report.faults), report.aim]))
-            print(f"day {report.day}: {what}: page away {report.away:.2f} s, all back after {report.back:.1f} s"
-                  + "".join(f"; {double}" for double in report.doubles), flush=True)
+            cluster.print_day(seed, report)
             if report.wrong:
-                folder = f"{ROOT}/out/lab/fault_injection/{seed}-{report.day}"
-                print(f"  FAILED: {report.wrong}\n{cluster.story(report)}\n  options: {', '.join(report.options)}", flush=True)
-                admin.save_journals(folder, shown=0)
                 return
 
     while left:

@@ -89,7 +89,7 @@ def test_prometheus(lab, admin, host_names):
     admin.type("node1", "mainstay node attribute node1 rack=1 && mainstay constraint location Site prefers node3=5")
     admin.type("node3", "systemctl kill --signal=SIGKILL apache2")
     admin.type_until("node1", query('ALERTS{alertstate="firing"}'), expect='MainstayResourceFailed.*node="node3", resource="Web"')
-    documented = set(re.findall(r"^\| `((?:mainstay|ha_cluster)_\w+)`", pathlib.Path(ROOT, "docs/monitoring.md").read_text(), re.M))
+    documented = set(re.findall(r"^\| `((?:mainstay|ha_cluster)_\w+)`", pathlib.Path(ROOT, "docs/reference/metrics.md").read_text(), re.M))
     admin.shows_commands = False
     scrape = admin.type_until("node1", "curl -sSf http://node3:9664/metrics", expect=[rf"^{name}(_count)?[{{ ]" for name in documented])
     assert set(re.findall(r"^# TYPE (\w+)", scrape.out, re.M)) == documented

@@ -14,4 +14,4 @@ def debs(pytestconfig):
 @pytest.mark.parametrize("node_count", [2, 3])
 @pytest.mark.parametrize("moving", [False, True], ids=["maintenance", "moving"])
 def test_upgrade_from_first(lab, admin, package, moving):
-    Upgrade(lab, admin, package, FIRST_RELEASE, moving).tell()
+    Upgrade(lab, admin, package, FIRST_RELEASE, moving).tell(with_writers=True)

@@ -15,4 +15,4 @@ def debs(pytestconfig):
 
 @pytest.mark.parametrize("node_count", [2, 3])
 def test_upgrade_from_second(lab, admin, package):
-    Upgrade(lab, admin, package, RELEASE, moving=False).tell()
+    Upgrade(lab, admin, package, RELEASE, moving=False).tell(with_writers=True)

@@ -15,4 +15,4 @@ def debs(pytestconfig):
 
 @pytest.mark.parametrize("node_count", [3])
 def test_upgrade_of_the_active_node_first(lab, admin, package):
-    Upgrade(lab, admin, package, RELEASE, moving=False).tell(active_first=True)
+    Upgrade(lab, admin, package, RELEASE, moving=False).tell(active_first=True, with_writers=True)

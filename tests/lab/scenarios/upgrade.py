@@ -13,6 +13,7 @@ nightly/upgrade_from_first.py from 0.1.0.
 They skip if --released lacks the packages.
 """
 
+import contextlib
 import glob
 import os
 import platform
@@ -27,6 +28,7 @@ from harness.managed_cluster import ACTION_LOG, read_lines
 from harness.manual import typed_lines
 from harness.remote_cluster import TOOLS
 from harness.running import AGENT_SOURCES
+from harness.writers import Writers
 
 PAGE = "docs/upgrading.md"
 VIP = "192.168.56.10"
@@ -67,8 +69,10 @@ class Upgrade:
         self.old_actions = []  # the result of actions() before the upgrade
         self.moved = ()  # from when to when the services moved
 
-    def tell(self, active_first=False):
-        """By default, the node that serves the page and has the promoted instance is upgraded last."""
+    def tell(self, active_first=False, with_writers=False):
+        """By default, the node that serves the page and has the promoted instance is upgraded last.
+
+        `with_writers`: all nodes change the configuration during the whole upgrade."""
         self.start_the_old_cluster()
         self.prepare(self.nodes[0])
         begin, self.old_actions = time.monotonic(), self.actions()
@@ -77,11 +81,12 @@ class Upgrade:
         active = self.lab.owners.wait_single()
         order = sorted(self.nodes, key=lambda name: name == active, reverse=active_first)
         self.last = order[-1]
-        for node in order:
-            restarted = time.monotonic()
-            self.upgrade(node)
-            if self.moving and node == active:
-                self.moved = (restarted, time.monotonic())
+        with self.writing() if with_writers else contextlib.nullcontext():
+            for node in order:
+                restarted = time.monotonic()
+                self.upgrade(node)
+                if self.moving and node == active:
+                    self.moved = (restarted, time.monotonic())
         if self.in_maintenance:
             self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=false")
         if self.from_first:
@@ -90,6 +95,20 @@ class Upgrade:
         self.check_the_way(begin, active)
         self.nothing_was_restarted(active)
         self.check_the_new_cluster()
+
+    @contextlib.contextmanager
+    def writing(self):
+        hosts = list(self.lab.hosts.values())
+        writers = Writers(hosts, "Web")
+        if not self.from_first:  # 0.1.0 has no tags.
+            writers.prepare(hosts[0])
+        writers.start()
+        try:
+            yield
+        finally:
+            writers.stop()
+        lost = [command for host in hosts for command in writers.lost(host)] + writers.unanswered
+        self.admin.claim(writers.acknowledged and not lost, f"every node has the {len(writers.acknowledged)} acknowledged changes {lost}")
 
     def start_the_old_cluster(self):
         way = "services move away from each host" if self.moving else "services stay"
