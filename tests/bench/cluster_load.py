@@ -70,6 +70,9 @@ def measure(lab, admin, count, totem):
     print_times("status", timed(host, "mainstay status", 5))
     for command in SMALL_COMMANDS:
         print_times(command, timed(host, f"{TOOLS}/{command}", 9))
+    host.run("mainstay config export 2>/dev/null | sed '0,/interval: 10s/s//interval: 11s/' >changed.yaml")
+    print_times("apply one change", timed(host, "mainstay apply changed.yaml"))
+    host.run("mainstay status wait 500")
     measure_change(host, "drain node2", "mainstay node standby node2")
     admin.type("node1", "mainstay status | grep -c 'Dummy.*Started node1'", expect=rf"^{count}$")
     restart = "systemctl restart mainstayd; until mainstay status wait 500; do sleep 0.1; done"

@@ -66,12 +66,12 @@ MAINSTAY = Manager("mainstayd", "mainstay cib push", "mainstay status", "mainsta
 class Cluster:
     """Two booted hosts that run one cluster manager. The methods that measure return milliseconds."""
 
-    def __init__(self, name: str, manager: Manager, lab: Lab, rounds: int) -> None:
+    def __init__(self, name: str, manager: Manager, lab: Lab, rounds: int, totem: str) -> None:
         self.name, self.manager, self.lab, self.rounds = name, manager, lab, rounds
         self.resources: list[str] = []
         self.first = lab.hosts["node1"]
         lab.boot_all()
-        self.first.run("mainstay cluster setup compare node1 node2")
+        self.first.run("mainstay cluster setup compare node1 node2" + (f" totem {totem}" if totem else ""))
         self.everywhere(f"systemctl start --no-block corosync {manager.unit}")
 
     def everywhere(self, command: str) -> list[str]:
@@ -211,17 +211,21 @@ class Comparison:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
     parser.add_argument("baselines", nargs="*", metavar="DEB", help="other mainstay packages, besides the newest in out/")
-    parser.add_argument("--rounds", type=int, default=20, help="the number of times that each event occurs")
+    parser.add_argument("--rounds", type=int, default=50, help="the number of times that each event occurs")
+    parser.add_argument("--other-rounds", type=int, default=12, help="the same for other packages and for --totem")
     parser.add_argument("--pacemaker-rounds", type=int, default=3, help="the same for Pacemaker; 0 omits it")
     parser.add_argument("--idle-minutes", type=int, default=2, help="the number of measurements of the idle CPU time")
+    parser.add_argument("--totem", default="", help="adds a cluster with this option of corosync, such as seqno_unchanged_const=2")
     options = parser.parse_args()
     try:
         current = built_package("mainstay_*.deb")
-        peers = [(os.path.basename(package), MAINSTAY, package, options.rounds) for package in (current, *options.baselines)]
-        peers.append(("Pacemaker", PACEMAKER, current, options.pacemaker_rounds))
+        peers = [("mainstay", MAINSTAY, current, options.rounds, "")]
+        peers += [(os.path.basename(package), MAINSTAY, package, options.other_rounds, "") for package in options.baselines]
+        peers.append((options.totem, MAINSTAY, current, options.other_rounds if options.totem else 0, options.totem))
+        peers.append(("Pacemaker", PACEMAKER, current, options.pacemaker_rounds, ""))
         with contextlib.ExitStack() as labs:
-            comparison = Comparison([Cluster(name, manager, labs.enter_context(Lab(["node1", "node2"], debs=[package])), rounds)
-                                     for name, manager, package, rounds in peers if rounds > 0])
+            comparison = Comparison([Cluster(name, manager, labs.enter_context(Lab(["node1", "node2"], debs=[package])), rounds, totem)
+                                     for name, manager, package, rounds, totem in peers if rounds > 0])
             comparison.run(options.idle_minutes)
             comparison.print_table()
             return 0
