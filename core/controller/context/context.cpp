@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <utility>
 
 #include "core/cib/node_names.h"
 #include "core/controller/wire/packed_messages.h"
@@ -52,14 +51,7 @@ void Context::send_result(OperationResult result, std::size_t outstanding) {
   constexpr Duration kMaxDelay{20};
   const bool is_good = is_expected(result) || has_found_active(result);
   const bool is_open = transport_.has_open_batch();
-  // Results in transit count too. Otherwise the last of a batch would be sent one by one, and the
-  // DC would replace each with a single action.
-  const auto is_busy = [&] {
-    const auto on_node = [&](const auto& entry) { return entry.second.node == result.action.node; };
-    return outstanding >= kWorthABatch ||
-           std::cmp_greater_equal(std::ranges::count_if(in_flight(), on_node), kWorthABatch);
-  };
-  if (!may_pack() || !is_good || (!is_open && !is_busy())) {
+  if ((!is_open && outstanding < kWorthABatch) || !may_pack() || !is_good) {
     send(std::move(result));
     return;
   }
