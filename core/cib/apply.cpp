@@ -82,7 +82,7 @@ Status Document::apply(const Change& change, const Origin& origin, WallTime now)
     return edit.xml.find("lrm_resource") != std::string::npos ||
            edit.path.find("status") != std::string::npos;
   };
-  if (transaction.removed_from_status() || std::ranges::any_of(change, may_add_history)) {
+  if (transaction.changed_status() || std::ranges::any_of(change, may_add_history)) {
     tree().forget_indexes();
   }
   if (!transaction.changed_configuration()) {

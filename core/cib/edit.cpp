@@ -293,13 +293,13 @@ pugi::xml_node Transaction::insert(pugi::xml_node parent, const pugi::xml_node& 
   const pugi::xml_node node =
       next ? parent.insert_copy_before(copied, next) : parent.append_copy(copied);
   undos_.push_back({Undo::Kind::remove, node, parent, {}, {}});
-  note(node, false);
+  note(node);
   ids_.inserted(node);
   return node;
 }
 
 void Transaction::take_out(pugi::xml_node node) {
-  note(node, true);
+  note(node);
   undos_.push_back({Undo::Kind::put_back, node, node.parent(), node.next_sibling(), {}});
   if (!removed_) {
     removed_ = xml_.append_child("removed");
@@ -313,13 +313,13 @@ void Transaction::save_attributes(pugi::xml_node node) {
     undo.attributes.emplace_back(attribute.name(), attribute.value());
   }
   undos_.push_back(std::move(undo));
-  note(node, false);
+  note(node);
 }
 
-void Transaction::note(const pugi::xml_node& node, bool removal) {
+void Transaction::note(const pugi::xml_node& node) {
   const bool in_status = section_of(node) == "status";
   changed_configuration_ = changed_configuration_ || !in_status;
-  removed_from_status_ = removed_from_status_ || (removal && in_status);
+  changed_status_ = changed_status_ || in_status;
 }
 
 void Transaction::undo() {
@@ -347,7 +347,7 @@ void Transaction::undo() {
   }
   keep();
   changed_configuration_ = false;
-  removed_from_status_ = false;
+  changed_status_ = false;
 }
 
 void Transaction::keep() {

@@ -28,7 +28,7 @@ class Transaction {
                       const std::vector<std::pair<std::string, std::string>>& attributes);
 
   bool changed_configuration() const { return changed_configuration_; }
-  bool removed_from_status() const { return removed_from_status_; }
+  bool changed_status() const { return changed_status_; }
 
   void undo();
   void keep();
@@ -54,14 +54,14 @@ class Transaction {
                         const pugi::xml_node& next);
   void take_out(pugi::xml_node node);
   void save_attributes(pugi::xml_node node);
-  void note(const pugi::xml_node& node, bool removal);
+  void note(const pugi::xml_node& node);
 
   pugi::xml_document& xml_;
   IdIndex ids_{xml_.document_element()};
   pugi::xml_node removed_;  ///< holds what keep() will destroy
   std::vector<Undo> undos_;
   bool changed_configuration_ = false;
-  bool removed_from_status_ = false;
+  bool changed_status_ = false;
 };
 
 }  // namespace mainstay::cib

@@ -98,6 +98,7 @@ void forget_other_nodes(Document& document, const std::string& node) {
     }
   }
   tree.forget_indexes();
+  tree.forget_indexes();
 }
 
 }  // namespace mainstay::cib

@@ -5,6 +5,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/cib/digest.h"
 #include "core/cib/node_names.h"
 #include "core/cib/query.h"
@@ -240,7 +241,8 @@ TEST(History, ForgetsEveryCopyOfAResourceOnOneNode) {
   for (const std::string& status :
        {state("node1", vip), state("node1", vip + vip), state("node1", vip) + state("node1", vip),
         state("node1", "") + state("node1", vip)}) {
-    auto document = Document::parse("<cib><status>" + status + others + "</status></cib>", "cib");
+    auto document =
+        Document::parse(formatted("<cib><status>{}{}</status></cib>", status, others), "cib");
     ASSERT_TRUE(document) << document.error().context;
     forget_resource(*document, "node1", "VIP");
     EXPECT_THAT(document->text(), Not(HasSubstr(vip))) << status;
@@ -248,6 +250,19 @@ TEST(History, ForgetsEveryCopyOfAResourceOnOneNode) {
     record_operation(*document, probe_of_vip());
     EXPECT_THAT(entries(*document), testing::ElementsAre("VIP_last_0=7")) << status;
   }
+}
+
+TEST(History, FollowsAnEditThatRenamesAResource) {
+  Document document;
+  record_operation(document, probe_of_vip());
+  ASSERT_TRUE(document.apply({{.kind = Edit::Kind::set_attributes,
+                               .path = "//lrm_resource[@id='VIP']",
+                               .attributes = {{"id", "Other"}}}},
+                             {}, kNoon));
+  forget_resource(document, "node1", "VIP");
+  EXPECT_THAT(entries(document), testing::SizeIs(1));
+  forget_resource(document, "node1", "Other");
+  EXPECT_THAT(entries(document), testing::IsEmpty());
 }
 
 TEST(History, FindsTheResourceAgainAfterAnEditRemovedItsHistory) {
