@@ -100,7 +100,7 @@ class Upgrade:
     def writing(self):
         hosts = list(self.lab.hosts.values())
         writers = Writers(hosts, "Web")
-        if not self.from_first:  # 0.1.0 has no tags.
+        if self.release not in (FIRST_RELEASE, "0.2.0"):  # Their commands overwrite concurrent edits of one element.
             writers.prepare(hosts[0])
         writers.start()
         try:
