@@ -8,7 +8,7 @@ HEARTBEAT_CABLE = ("eth0",)
 STORE = "/var/lib/mainstay"
 
 
-def _kill(program):
+def kill(program):
     def strike(host):
         host.run(f"kill -KILL $(pidof {program})", check=False)
 
@@ -80,12 +80,12 @@ class Kind:
 
 
 KINDS = (
-    Kind("mainstayd killed", _kill("mainstayd"), harmless=True),
-    Kind("corosync killed", _kill("corosync"), cuts=True),
-    Kind("corosync and mainstayd killed", _kill("corosync mainstayd"), cuts=True),
-    Kind("mainstay-corosync killed", _kill("mainstay-corosync")),
-    Kind("agent hosts killed", _kill("mainstay-agent-host")),
-    Kind("mainstayd and agent hosts killed", _kill("mainstayd mainstay-agent-host")),
+    Kind("mainstayd killed", kill("mainstayd"), harmless=True),
+    Kind("corosync killed", kill("corosync"), cuts=True),
+    Kind("corosync and mainstayd killed", kill("corosync mainstayd"), cuts=True),
+    Kind("mainstay-corosync killed", kill("mainstay-corosync")),
+    Kind("agent hosts killed", kill("mainstay-agent-host")),
+    Kind("mainstayd and agent hosts killed", kill("mainstayd mainstay-agent-host")),
     Kind("mainstayd paused", _pause("mainstayd"), lasts=True, holds=True),
     # Nobody tells mainstayd that the others have given up on its host.
     Kind("corosync paused", _pause("corosync"), lasts=True, cuts=True, holds=True),

@@ -15,28 +15,25 @@ import pytest
 
 from harness import remote_cluster, traced_resources
 from harness.commands import Command
-from harness.faults import STORE, suspend
+from harness.faults import KINDS, STORE, kill
 from nightly import fault_injection
 
 SPARED, FAULTY_REMOTE, REMOTES = "node3", "far2", ("far1", "far2")
 STANDBY = Command("node standby {node}", "node unstandby {node}")
 # The growth that counts as noise: (share, absolute). An agent host has three more descriptors while it watches a resource.
 TOLERANCES = {"kB of memory": (0.1, 512), "descriptors": (0, 3), "threads": (0, 3), "kB of files": (0.1, 128)}
-PROCESSES = """for pid in $(pgrep ^mainstay); do cd /proc/$pid && echo $(cut -d' ' -f2 stat) $(cut -d' ' -f22 stat) $pid \
+PROCESSES = r"""for pid in $(pgrep ^mainstay); do cd /proc/$pid &&
+    echo $(tr '\0' '\n' <cmdline | sed -n '1s,.*/,,p; s,.*/\(.*\.so\)$,:\1,p' | tr -d '\n') $(cut -d' ' -f22 stat) $pid \
     $(awk '/^(RssAnon|Threads)/ {print $2}' status) $(ls fd | wc -l); done 2>/dev/null"""
 
 
-def cut_off(host):
-    host.pull_cables()
-    return host.plug_cables
+def lose_power(host):
+    """Fencing may switch the host on again, so there is nothing to mend."""
+    host.power_off()
 
 
-def kill(program):
-    return lambda host: host.run(f"kill -KILL $(pidof {program})", check=False) and None
-
-
-REMOTE_FAULTS = {"mainstay-remoted killed": kill("mainstay-remoted"), "agent hosts killed": kill("mainstay-agent-host"),
-                 "all cables pulled": cut_off, "host suspended": suspend, "power lost": lambda host: host.power_off()}
+REMOTE_FAULTS = {kind.name: kind.strike for kind in KINDS if kind.name in ("agent hosts killed", "all cables pulled", "host suspended")} | {
+    "mainstay-remoted killed": kill("mainstay-remoted"), "power lost": lose_power}
 
 
 class SoakedCluster(fault_injection.Cluster):
@@ -92,7 +89,7 @@ class SoakedCluster(fault_injection.Cluster):
         for name, host in self.lab.hosts.items():
             for fields in map(str.split, host.run(PROCESSES, check=False).out.splitlines()):
                 if len(fields) == 6:  # Otherwise the process has exited meanwhile.
-                    subject = f"{name} {fields[0].strip('()')} {fields[2]}@{fields[1]}"
+                    subject = f"{name} {fields[0]} {fields[2]}@{fields[1]}"
                     found |= {(subject, unit): int(value) for unit, value in zip(("kB of memory", "threads", "descriptors"), fields[3:])}
             for directory in (STORE, "/run/mainstay", "/etc/mainstay"):
                 size = host.run(f"du -sk {directory} 2>/dev/null", check=False).out.split()
