@@ -27,8 +27,9 @@ EMPTY_CIB = '<cib><configuration><nodes><node id="1" uname="node1"/><node id="2"
 
 
 def commands(page, heading):
-    """The commands of a section that edit the CIB."""
-    text = (ROOT / page).read_text(encoding="utf-8").split(f"\n## {heading}\n")[1].split("\n## ")[0].replace("\\\n", "")
+    """The commands of a section that create the configuration."""
+    text = (ROOT / page).read_text(encoding="utf-8").split(f"\n## {heading}\n")[1].replace("\\\n", "")
+    text = re.split(r"\n(?:## |### Daily work)", text)[0]
     for name, value in re.findall(r"^(\w+)=(\S+)$", text, re.M):
         text = text.replace(f"${name}", value)
     lines = re.findall(r"^ *mainstay (?:-f \S+ )?((?:resource|constraint|property|stonith create) .*)", text, re.M)
