@@ -6,7 +6,7 @@ import signal
 
 import pytest
 
-from harness import script_sets
+from harness import graceful_service, script_sets
 from harness.files import write
 
 NODES = ("node1", "node2", "node3")
@@ -118,3 +118,17 @@ def test_environment_of_the_site(lab, admin):
     admin.type("node1", "mainstay cib >/root/cib.xml; mainstay import -f /root/cib.xml", reject="proxy",
                expect=("export SITE_D in /etc/default/pacemaker, line 6, has no effect",
                        "PCMK_fail_fast in /etc/default/pacemaker, line 7"))
+
+
+@pytest.mark.hosts(*NODES)
+@pytest.mark.parametrize("node_count, meanwhile", [
+    (2, "systemctl restart --no-block mainstayd"), (3, "systemctl kill --kill-who=main -s KILL mainstayd")], ids=["restart", "kill"])
+def test_graceful_stop_without_an_address(lab, admin, node_count, meanwhile):
+    for host in lab.hosts.values():
+        graceful_service.install(host)
+    lab.boot_all()
+    create_cluster(lab, admin, NODES[:node_count])
+    admin.type("node1", "mainstay resource create Graceful systemd:graceful --disabled"
+                        " && mainstay constraint location Graceful prefers node2 && mainstay resource enable Graceful --wait")
+    graceful_service.stop_without_an_address(admin, "node2", meanwhile)
+    assert not lab.bmcs.switched

@@ -8,21 +8,8 @@ import shutil
 
 import pytest
 
+from harness import graceful_service
 from harness.running import BUILD, TESTS, bring_built
-
-GRACEFUL_SERVER = """
-import contextlib, signal, socket
-signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
-listener, clients = socket.create_server(("", 7000)), []
-while len(clients) < 2:
-    clients.append(listener.accept()[0])
-    clients[-1].send(b"welcome\\n")
-signal.sigwait([signal.SIGTERM])
-for client in clients:
-    with contextlib.suppress(OSError):
-        client.send(b"stopping\\n")
-        client.send(client.recv(100))
-"""
 
 
 @pytest.mark.hosts("alone")
@@ -70,22 +57,12 @@ def confine(admin):
 
 
 def stop_without_an_address(host, admin):
-    """The service ends when its clients have. One of them has lost its address, and the other finishes during the stop."""
     admin.chapter("A graceful stop does not wait for a connection whose address is gone")
-    with open(f"{host.root}/root/graceful.py", "w", encoding="utf-8") as file:
-        file.write(GRACEFUL_SERVER)
-    with open(f"{host.root}/etc/systemd/system/graceful.service", "w", encoding="utf-8") as file:
-        file.write("[Service]\nExecStart=/usr/bin/python3 /root/graceful.py\nTimeoutStopSec=infinity\n")
-    admin.type("alone", "ip address add 192.0.2.1/32 dev lo && systemctl start mainstayd")
+    graceful_service.install(host)
+    admin.type("alone", "systemctl start mainstayd")
     admin.type_until("alone", "mainstay status", expect=r"Online: \[ alone \]")
     admin.type("alone", "mainstay resource create Graceful systemd:graceful --wait=30", timeout=60)
-    admin.type_until("alone", "ss -ltn", expect=":7000")
-    admin.type("alone", "exec 3<>/dev/tcp/192.0.2.1/7000 4<>/dev/tcp/127.0.0.1/7000 && read -u 3 && read -u 4"
-               " && ip address delete 192.0.2.1/32 dev lo && mainstay resource disable Graceful"
-               " && read -u 4 && echo request >&4 && head -n 1 <&4 && exec 4>&- && mainstay status wait 30",
-               expect="^request$", timeout=60)
-    admin.type_until("alone", "journalctl -u mainstayd", expect="aborted 1 TCP connections of graceful.service")
-    admin.type("alone", "mainstay status", expect=r"Graceful\s.*Stopped", reject="[Ff]ailed")
+    graceful_service.stop_without_an_address(admin, "alone")
     admin.type("alone", "mainstay resource delete Graceful && systemctl stop mainstayd")
 
 
