@@ -31,6 +31,5 @@ def stop_without_an_address(admin, node, meanwhile="true"):
                " && exec 3<>/dev/tcp/192.0.2.1/7000 4<>/dev/tcp/127.0.0.1/7000 && read -u 3 && read -u 4"
                " && ip address delete 192.0.2.1/32 dev lo && mainstay resource disable Graceful"
                f" && read -u 4 && {meanwhile} && echo request >&4 && head -n 1 <&4", expect="^request$", timeout=60)
-    admin.type_until(node, "mainstay status wait 5 && mainstay status", expect=r"Graceful\s.*Stopped", timeout=60)
     admin.type_until(node, "journalctl -u mainstayd", expect="aborted 1 TCP connections of graceful.service")
-    admin.type(node, "mainstay status", reject="[Ff]ailed")
+    admin.type_until(node, "mainstay status wait 5 && mainstay status", expect=r"Graceful\s.*Stopped", timeout=60)

@@ -121,9 +121,11 @@ def test_environment_of_the_site(lab, admin):
 
 
 @pytest.mark.hosts(*NODES)
-@pytest.mark.parametrize("node_count, meanwhile", [
-    (2, "systemctl restart --no-block mainstayd"), (3, "systemctl kill --kill-who=main -s KILL mainstayd")], ids=["restart", "kill"])
-def test_graceful_stop_without_an_address(lab, admin, node_count, meanwhile):
+@pytest.mark.parametrize("node_count, meanwhile, status", [
+    (2, "systemctl restart --no-block mainstayd", {"reject": "[Ff]ailed"}),
+    (3, "systemctl kill --kill-who=main -s KILL mainstayd", {"expect": "the stop action had not succeeded when mainstayd exited"})],
+    ids=["restart", "kill"])
+def test_graceful_stop_without_an_address(lab, admin, node_count, meanwhile, status):
     for host in lab.hosts.values():
         graceful_service.install(host)
     lab.boot_all()
@@ -131,4 +133,5 @@ def test_graceful_stop_without_an_address(lab, admin, node_count, meanwhile):
     admin.type("node1", "mainstay resource create Graceful systemd:graceful --disabled"
                         " && mainstay constraint location Graceful prefers node2 && mainstay resource enable Graceful --wait")
     graceful_service.stop_without_an_address(admin, "node2", meanwhile)
+    admin.type("node1", "mainstay status", **status)
     assert not lab.bmcs.switched

@@ -63,6 +63,7 @@ def stop_without_an_address(host, admin):
     admin.type_until("alone", "mainstay status", expect=r"Online: \[ alone \]")
     admin.type("alone", "mainstay resource create Graceful systemd:graceful --wait=30", timeout=60)
     graceful_service.stop_without_an_address(admin, "alone")
+    admin.type("alone", "mainstay status", reject="[Ff]ailed")
     admin.type("alone", "mainstay resource delete Graceful && systemctl stop mainstayd")
 
 
