@@ -6,6 +6,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib/node_state.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/forecast/xml_edits.h"
 #include "core/scheduler/read/reader.h"
@@ -156,7 +157,12 @@ Status assume_failure(pugi::xml_node cib, const std::string& text) {
   return Done{};
 }
 
-/// The cluster detects the loss of a remote or guest node as a failure of its connection.
+void mark_remote_down(pugi::xml_node state) {
+  set_attribute(state, cib::kRemoteMark, std::string(cib::kRemoteDown));
+}
+
+/// The cluster detects the loss of a remote or guest node as a failure of its connection. Without
+/// fencing, it assumes that a remote node is off.
 Status assume_lost(pugi::xml_node cib, const std::string& name) {
   if (!is_remote_node(cib, name)) {
     return assume_down(cib, name);
@@ -168,7 +174,16 @@ Status assume_lost(pugi::xml_node cib, const std::string& name) {
   }
   const std::string& holder =
       state->nodes[static_cast<std::size_t>(state->resource(connection).running_on[0])].name;
-  return assume_failure(cib, name + "@" + holder + "=1");
+  if (state->options.fencing_enabled || state->resource(connection).container_index >= 0) {
+    return assume_failure(cib, name + "@" + holder + "=1");
+  }
+  pugi::xml_node histories =
+      node_state_named(cib, holder).value_or({}).child("lrm").child("lrm_resources");
+  histories.remove_child(histories.find_child_by_attribute("lrm_resource", "id", name.c_str()));
+  const pugi::xml_node lost = *node_state_named(cib, name);
+  cib::write_as_down(lost);
+  mark_remote_down(lost);
+  return Done{};
 }
 
 Status assume_quorum(pugi::xml_node cib, const std::string& text) {
@@ -200,6 +215,12 @@ Status assume(pugi::xml_node cib, const Assumptions& assumptions) {
     }
   }
   return assumptions.fenced.empty() ? Done{} : assume_request(cib, assumptions.fenced, "terminate");
+}
+
+void keep_lost_node_down(pugi::xml_node cib, const Assumptions& assumptions) {
+  if (is_remote_node(cib, assumptions.node_down)) {
+    mark_remote_down(*node_state_named(cib, assumptions.node_down));
+  }
 }
 
 }  // namespace mainstay::forecast

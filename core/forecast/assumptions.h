@@ -27,4 +27,7 @@ struct Assumptions {
 /// Changes `cib` (a copy) as assumed. Errors name what does not exist, or what is no value.
 Status assume(pugi::xml_node cib, const Assumptions& assumptions);
 
+/// For the transitions after the first. They would otherwise reconnect to a lost remote node.
+void keep_lost_node_down(pugi::xml_node cib, const Assumptions& assumptions);
+
 }  // namespace mainstay::forecast

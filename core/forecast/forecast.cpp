@@ -68,6 +68,7 @@ Result<Forecast> settle(cib::Document& cib, const Assumptions& event, LocalTime 
     if (number == 0) {
       result.first_transition = std::move(next->graph);
       result.fencing_faults = std::move(next->fencing_faults);
+      keep_lost_node_down(cib.mutable_root(), event);
     }
     if (!is_active && !assume_elections(cib.mutable_root(), next->state)) {
       break;

@@ -162,6 +162,57 @@ TEST(Health, AResourceIsDegradedIfItsNodeCannotBeFenced) {
   }
 }
 
+/// Db runs on the remote node far1. Two constraints, whose IDs begin with `ban`, keep it there.
+test::Cib on_remote_node(const std::string& ban, bool is_promotable, bool has_fencing) {
+  const test::Element far = test::primitive("far1", "ocf:pacemaker:remote").op("monitor", "10s");
+  const test::Element db = test::primitive("Db", "ocf:pacemaker:Stateful");
+  test::HistoryOp monitor = test::operation_result("monitor", 0, 0);
+  monitor.interval_ms = 10'000;
+  test::Cib cib = test::two_nodes(
+      {far, is_promotable ? test::clone("Top", db).meta({{"promotable", "true"}})
+                          : test::group("Top", {db})},
+      {test::location(ban + "1", "Top", "node1", "-INFINITY"),
+       test::location(ban + "2", "Top", "node2", "-INFINITY")},
+      {test::node_state(1).history(far, {test::operation_result("start", 0, 0), monitor}),
+       test::node_state(2),
+       test::Element("node_state", {{"id", "far1"}, {"uname", "far1"}, {"remote_node", "true"}})
+           .history(db, {test::operation_result(is_promotable ? "promote" : "start", 0, 0)})
+           .transient({{"master-Db", "10"}})});
+  if (has_fencing) {
+    cib.properties = {};
+    cib.resources.push_back(test::primitive("F", "stonith:fence_ipmilan")
+                                .params({{"pcmk_host_list", "node1 node2 far1"}}));
+  }
+  return cib;
+}
+
+TEST(Health, ALostRemoteNodeDoesNotReturn) {
+  for (const bool is_promotable : {false, true}) {
+    for (const bool has_fencing : {false, true}) {
+      SCOPED_TRACE(formatted("promotable: {}, fencing: {}", is_promotable, has_fencing));
+      const char* const unit = is_promotable ? "Top" : "Db";
+      const auto pinned =
+          assessed(on_remote_node("pin", is_promotable, has_fencing)).health.at(unit);
+      EXPECT_EQ(pinned.survives, false);
+      EXPECT_EQ(pinned.obstacle, Obstacle::none);
+      EXPECT_EQ(
+          assessed(on_remote_node("cli-ban-", is_promotable, has_fencing)).health.at(unit).obstacle,
+          is_promotable ? Obstacle::no_replica : Obstacle::no_node);
+    }
+  }
+}
+
+TEST(Health, AResourceLeavesALostRemoteNode) {
+  for (const bool has_fencing : {false, true}) {
+    test::Cib cib = on_remote_node("pin", false, has_fencing);
+    cib.constraints.pop_back();
+    EXPECT_EQ(assessed(cib).health.at("Db").survives, true) << has_fencing;
+    EXPECT_THAT(
+        plan_change(cib.document(), {}, {}, {.node_down = "far1"})->text,
+        AllOf(testing::ContainsRegex("(Top|Db) would be [^\n]*node2"), Not(HasSubstr("blocked"))));
+  }
+}
+
 TEST(Health, LostRedundancyIsAWarningWithARemedy) {
   const StatusView view = assessed(Replicated{}.cib());
   EXPECT_THAT(health_line(health_summary(view)),
