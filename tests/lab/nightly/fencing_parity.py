@@ -181,9 +181,13 @@ class Trial:
     def history(self):
         """Each event once, the oldest first: how often the cluster tries again is a matter of time."""
         text = self.do(HISTORY).out
-        found = []
+        found, results = [], set()
         for event in reversed(list(ET.fromstring(text[text.index("<pacemaker-result"):]).iter("fence_event"))):
             client = re.sub(r"\.\d+$", "", event.get("client", "")).replace(self.manager.client, "the cluster")
+            result = (event.get("action"), event.get("status"), event.get("completed"))
+            if client == "the cluster" and result in results:
+                continue  # corosync lost the node before a slow device had finished, so the cluster joined the earlier request.
+            results.add(result)
             by = f" by {event.get('delegate')}" if event.get("status") == "success" else ""
             what = f"{event.get('action')} of {event.get('target')}{by} for {client}: {event.get('status')}"
             if what not in found:
