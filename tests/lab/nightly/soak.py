@@ -49,8 +49,9 @@ class SoakedCluster(fault_injection.Cluster):
         self.await_remotes()
 
     def await_remotes(self):
+        """The status is read through the connection. A cluster node shows a silent remote node as online until a timeout."""
         lines = [f"RemoteOnline: [ {' '.join(REMOTES)} ]", *(f"On-{name}\t(ocf:lab:Tracer):\t Started {name}\n" for name in REMOTES)]
-        self._wait_until_none(lambda: self._lacks(SPARED, *lines))
+        self._wait_until_none(lambda: self._lacks(FAULTY_REMOTE, *lines))
         self.wait_idle()
 
     def host_of(self, role):
@@ -110,6 +111,17 @@ def trends(samples):
     return {key: (early[key], late[key]) for key in early if key in late}
 
 
+def report_growth(samples):
+    """Prints all trends, and returns those that exceed their tolerance."""
+    grown = []
+    for (subject, unit), (early, late) in sorted(trends(samples).items()):
+        print(f"{subject:50} {early:8.0f} -> {late:8.0f} {unit}")
+        share, absolute = TOLERANCES[unit]
+        if late > early * (1 + share) + absolute:
+            grown.append(f"{subject}: {unit}")
+    return grown
+
+
 @pytest.mark.hosts("node1", "node2", SPARED, *REMOTES, debs=remote_cluster.DEBS)
 def test_soak(request, lab, admin):
     options = request.config.option
@@ -119,19 +131,16 @@ def test_soak(request, lab, admin):
     cluster.set_up()
     cluster.add_remotes()
     end, samples = time.monotonic() + 60 * options.soak_minutes, []
-    for day in itertools.takewhile(lambda _: time.monotonic() < end, itertools.count(1)):
-        report = cluster.live_through(seed, day)
-        cluster.print_day(seed, report)
-        assert not report.wrong
-        cluster.end_day()
-        if day % 3 == 0:
-            cluster.fail_remote(random.Random(f"{seed}/{day}/remote"))
-        samples.append(cluster.usage())
-    grown = []
-    for (subject, unit), (early, late) in sorted(trends(samples).items()):
-        print(f"{subject:50} {early:8.0f} -> {late:8.0f} {unit}")
-        share, absolute = TOLERANCES[unit]
-        if late > early * (1 + share) + absolute:
-            grown.append(f"{subject}: {unit}")
+    try:
+        for day in itertools.takewhile(lambda _: time.monotonic() < end, itertools.count(1)):
+            report = cluster.live_through(seed, day)
+            cluster.print_day(seed, report)
+            assert not report.wrong
+            cluster.end_day()
+            if day % 3 == 0:
+                cluster.fail_remote(random.Random(f"{seed}/{day}/remote"))
+            samples.append(cluster.usage())
+    finally:
+        grown = report_growth(samples)
     assert not grown
     assert any(subject.startswith(f"{SPARED} mainstayd ") for subject, _ in trends(samples)), f"mainstayd has restarted on {SPARED}"
