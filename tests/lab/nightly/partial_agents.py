@@ -207,8 +207,8 @@ def test_virtual_domain_events(node):
     """The interval exceeds the test's patience, so only an event can start a monitor."""
     node.create(VIRTUAL_DOMAIN, "op monitor interval=1h")
     node.type("mainstay resource config S", expect="Monitoring: events")
-    # In a container, libvirtd may end the guest itself when it restarts.
-    node.fails_after("systemctl restart libvirtd; virsh destroy guest || :", "not running")
+    # In a container, libvirtd may end the guest itself when it restarts. The script reports an error if that happens during its query.
+    node.fails_after("systemctl restart libvirtd; virsh destroy guest || :", "not running|'error'")
     node.fails_after("virsh destroy guest", "not running")
     node.fails_after(f"kill -KILL {pid_of(VIRTUAL_DOMAIN)}", "not running")
 
