@@ -46,6 +46,9 @@ class SoakedCluster(fault_injection.Cluster):
             first.run(f"mainstay cluster node add-remote {name} reconnect_interval=15s op monitor interval=10s timeout=10s --wait")
             first.run(f"mainstay resource create On-{name} ocf:lab:Tracer op monitor interval=2s")
             first.run(f"mainstay constraint location On-{name} prefers {name}")
+        # A day may enable ACLs, and a remote node reads the status under its own name.
+        first.run(f"mainstay acl role create reader read xpath /cib && {remote_cluster.TOOLS}/cibadmin --create --scope acls --xml-text"
+                  f" '<acl_target id=\"remote-reader\" name=\"{FAULTY_REMOTE}\"><role id=\"reader\"/></acl_target>'")
         self.await_remotes()
 
     def await_remotes(self):
