@@ -218,6 +218,8 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
 }
 
 void assess_health(StatusView& view, const cib_edit::Snapshot& at) {
+  // ACLs may hide the devices. The status must not then advise the user to disable fencing.
+  view.state.options.have_fencing_device |= at.is_partial;
   if (!view.cluster.connected || !view.cluster.synced) {
     return;
   }

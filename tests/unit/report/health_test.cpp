@@ -229,6 +229,13 @@ TEST(Health, LostRedundancyIsAWarningWithARemedy) {
   EXPECT_EQ(health_summary(assessed(Replicated{}.cib(), true)).level, HealthSummary::Level::ok);
 }
 
+TEST(Health, HiddenFenceDevicesAreNotReportedAsMissing) {
+  test::Cib cib = web();
+  cib.properties = {};
+  EXPECT_THAT(status_text(assessed(cib), false, true), HasSubstr("stonith-enabled=false"));
+  EXPECT_THAT(status_text(assessed(cib, true), false, true), Not(HasSubstr("stonith-enabled")));
+}
+
 TEST(Health, APlanNamesTheRedundancyThatAChangeTakes) {
   const auto plan_with = [](const char* id) {
     const cib::Edit edit{.path = "/cib/configuration/constraints",
