@@ -162,7 +162,7 @@ void mark_remote_down(pugi::xml_node state) {
 }
 
 /// The cluster detects the loss of a remote or guest node as a failure of its connection. Without
-/// fencing, it assumes that a remote node is off.
+/// fencing, it assumes that a remote node is off, unless that is unmanaged or in maintenance mode.
 Status assume_lost(pugi::xml_node cib, const std::string& name) {
   if (!is_remote_node(cib, name)) {
     return assume_down(cib, name);
@@ -174,7 +174,11 @@ Status assume_lost(pugi::xml_node cib, const std::string& name) {
   }
   const std::string& holder =
       state->nodes[static_cast<std::size_t>(state->resource(connection).running_on[0])].name;
-  if (state->options.fencing_enabled || state->resource(connection).container_index >= 0) {
+  const model::Resource& link = state->resource(connection);
+  const bool is_left_alone =
+      !link.managed || (link.remote_node >= 0 &&
+                        state->nodes[static_cast<std::size_t>(link.remote_node)].maintenance);
+  if (state->options.fencing_enabled || link.container_index >= 0 || is_left_alone) {
     return assume_failure(cib, name + "@" + holder + "=1");
   }
   pugi::xml_node histories =

@@ -213,6 +213,14 @@ TEST(Health, AResourceLeavesALostRemoteNode) {
   }
 }
 
+TEST(Health, AResourceStaysOnALostRemoteNodeThatIsUnmanaged) {
+  test::Cib cib = on_remote_node("pin", false, false);
+  cib.constraints.pop_back();
+  cib.resources[0] = cib.resources[0].meta({{"is-managed", "false"}});
+  EXPECT_THAT(plan_change(cib.document(), {}, {}, {.node_down = "far1"})->text,
+              Not(HasSubstr("would be started (node2)")));
+}
+
 TEST(Health, LostRedundancyIsAWarningWithARemedy) {
   const StatusView view = assessed(Replicated{}.cib());
   EXPECT_THAT(health_line(health_summary(view)),
