@@ -185,7 +185,7 @@ class Trial:
         for event in reversed(list(ET.fromstring(text[text.index("<pacemaker-result"):]).iter("fence_event"))):
             client = re.sub(r"\.\d+$", "", event.get("client", "")).replace(self.manager.client, "the cluster")
             result = (event.get("action"), event.get("status"), event.get("completed"))
-            if client == "the cluster" and result in results:
+            if self.manager.name == "Pacemaker" and client == "the cluster" and result in results:
                 continue  # corosync lost the node before a slow device had finished, so the cluster joined the earlier request.
             results.add(result)
             by = f" by {event.get('delegate')}" if event.get("status") == "success" else ""
