@@ -207,8 +207,11 @@ def test_virtual_domain_events(node):
     """The interval exceeds the test's patience, so only an event can start a monitor."""
     node.create(VIRTUAL_DOMAIN, "op monitor interval=1h")
     node.type("mainstay resource config S", expect="Monitoring: events")
+    since = node.type("date +%s.%6N").out.strip()
     # In a container, libvirtd may end the guest itself when it restarts. The script reports an error if that happens during its query.
     node.fails_after("systemctl restart libvirtd; virsh destroy guest || :", "not running|'error'")
+    if "resource=S action=monitor rc=1 " in node.type(f"journalctl -u mainstayd --since @{since}").out:
+        node.type(f"journalctl --since @{since}", expect="VirtualDomain.*unknown status.*domain not found")
     node.fails_after("virsh destroy guest", "not running")
     node.fails_after(f"kill -KILL {pid_of(VIRTUAL_DOMAIN)}", "not running")
 
