@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/forecast/assumptions.h"
 
+#include <algorithm>
 #include <array>
+#include <string_view>
 
 #include <pugixml.hpp>
 
@@ -161,8 +163,22 @@ void mark_remote_down(pugi::xml_node state) {
   set_attribute(state, cib::kRemoteMark, std::string(cib::kRemoteDown));
 }
 
+bool tolerates_failure(const model::Operation& operation) {
+  const auto on_fail = operation.meta.find("on-fail");
+  return operation.name == "monitor" && operation.enabled && on_fail != operation.meta.end() &&
+         (on_fail->second == "ignore" || on_fail->second == "block");
+}
+
+void unmanage(pugi::xml_node cib, const std::string& id) {
+  const pugi::xml_node primitive = cib.child("configuration").find_node([&id](pugi::xml_node node) {
+    return std::string_view(node.name()) == "primitive" && id == node.attribute("id").value();
+  });
+  set_pair(child_of(primitive, "meta_attributes"), "is-managed", "false");
+}
+
 /// The cluster detects the loss of a remote or guest node as a failure of its connection. Without
 /// fencing, it assumes that a remote node is off, unless that is unmanaged or in maintenance mode.
+/// A connection whose monitor tolerates failures is treated like an unmanaged one.
 Status assume_lost(pugi::xml_node cib, const std::string& name) {
   if (!is_remote_node(cib, name)) {
     return assume_down(cib, name);
@@ -175,9 +191,13 @@ Status assume_lost(pugi::xml_node cib, const std::string& name) {
   const std::string& holder =
       state->nodes[static_cast<std::size_t>(state->resource(connection).running_on[0])].name;
   const model::Resource& link = state->resource(connection);
-  const bool is_left_alone =
-      !link.managed || (link.remote_node >= 0 &&
-                        state->nodes[static_cast<std::size_t>(link.remote_node)].maintenance);
+  const bool is_tolerated = std::ranges::any_of(link.operations, tolerates_failure);
+  if (is_tolerated) {
+    unmanage(cib, name);
+  }
+  const bool is_left_alone = is_tolerated || !link.managed ||
+                             (link.remote_node >= 0 &&
+                              state->nodes[static_cast<std::size_t>(link.remote_node)].maintenance);
   if (state->options.fencing_enabled || link.container_index >= 0 || is_left_alone) {
     return assume_failure(cib, name + "@" + holder + "=1");
   }

@@ -221,6 +221,21 @@ TEST(Health, AResourceStaysOnALostRemoteNodeThatIsUnmanaged) {
               Not(HasSubstr("would be started (node2)")));
 }
 
+TEST(Health, AResourceStaysOnALostRemoteNodeWhoseMonitorToleratesTheLoss) {
+  for (const char* on_fail : {"ignore", "block"}) {
+    for (const bool has_fencing : {false, true}) {
+      SCOPED_TRACE(formatted("on-fail: {}, fencing: {}", on_fail, has_fencing));
+      test::Cib cib = on_remote_node("pin", false, has_fencing);
+      cib.constraints.pop_back();
+      cib.resources[0] = test::primitive("far1", "ocf:pacemaker:remote")
+                             .op("monitor", "10s", {{"on-fail", on_fail}});
+      EXPECT_THAT(
+          plan_change(cib.document(), {}, {}, {.node_down = "far1"})->text,
+          Not(testing::ContainsRegex("(Top|Db) would be [^\n]*node2|far1 would be fenced")));
+    }
+  }
+}
+
 TEST(Health, LostRedundancyIsAWarningWithARemedy) {
   const StatusView view = assessed(Replicated{}.cib());
   EXPECT_THAT(health_line(health_summary(view)),
