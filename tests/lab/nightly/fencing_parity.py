@@ -311,6 +311,9 @@ def test_fencing_parity(lab, admin):
     for node in lab.hosts:
         admin.type(node, r"sed 's,^dummy_stop() {,&\n  test ! -e /run/stubborn || exit 1,' "
                          f"/usr/lib/ocf/resource.d/heartbeat/Dummy >{STUBBORN} && chmod +x {STUBBORN}")
+    # A container boots before the fence agent has returned. Pacemaker would then learn of its own fencing and stay down.
+    admin.type("node1", "mkdir -p /etc/systemd/system/corosync.service.d && printf '[Service]\\nExecStartPre=/bin/sleep 10\\n' "
+                        ">/etc/systemd/system/corosync.service.d/boot-time.conf && systemctl daemon-reload")
     admin.type("node1", "mainstay cluster setup field node1 node2")
     lab.client.start(VIP)
     lab.owners.start(VIP)
