@@ -468,6 +468,14 @@ Result<std::string> CibAccess::await_idle(std::optional<Duration> timeout, int i
   return std::move(reply->detail);
 }
 
+void warn_if_partial(const Snapshot& at) {
+  if (at.is_partial) {
+    print_warning(
+        "ACLs hide a part of the configuration, so this result may be wrong. For the complete "
+        "result, run the command as root");
+  }
+}
+
 std::string user_name() {
   const uid_t uid = ::geteuid();
   if (uid == 0) {

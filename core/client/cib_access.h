@@ -100,6 +100,9 @@ class CibAccess {
   Writing writing_;
 };
 
+/// For a check or a plan that is based on `at`. Prints a warning if ACLs hide a part of the CIB.
+void warn_if_partial(const Snapshot& at);
+
 /// This process's user, as the CIB's update-user.
 std::string user_name();
 std::string host_name();

@@ -104,6 +104,7 @@ std::optional<int> check_conditions(const Invocation& invocation, const Snapshot
     return print_error(plan.error());
   }
   if (is_only_planned(invocation)) {
+    warn_if_partial(at);
     print(invocation.value_of(kPlanFlag) == "json" ? plan->json : plan->text);
     return kDone;
   }

@@ -298,6 +298,7 @@ int verify(const Invocation& invocation) {
     print_error(snapshot.error());
     return malformed ? kConfigInvalid : kFailed;
   }
+  warn_if_partial(*snapshot);
   report::Verdict verdict = report::verify_cib(
       snapshot->cib, invocation.args.empty() ? "cib" : invocation.args[0], local_now(),
       snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());

@@ -51,6 +51,7 @@ int plan_config_file(const Invocation& invocation, const forecast::Assumptions& 
   if (!planned) {
     return print_error(planned.error());
   }
+  warn_if_partial(*at);
   print(invocation.has("json") ? to_document(planned->json()) : planned->text_with_id());
   return invocation.has("exit-code") && planned->has_edits() ? kDiffers : kDone;
 }
@@ -67,6 +68,7 @@ int plan(const Invocation& invocation) {
   if (!snapshot) {
     return print_error(snapshot.error());
   }
+  warn_if_partial(*snapshot);
   pugi::xml_document cib;  // to be changed at will
   cib.append_copy(snapshot->cib.root());
   const LocalTime now = cib_edit::moment_of(*snapshot);

@@ -261,6 +261,7 @@ Status check_cluster(CheckReport& report, const Snapshot& at, const Strings& nod
   if (!state) {
     return state.error();
   }
+  warn_if_partial(at);
   const forecast::Situation cluster = situation_of(at, *state);
   report.add(operations::check_configuration(cluster));
   for (const auto& [node, facts] :

@@ -67,6 +67,12 @@ def rights(lab, admin):
                        ("bob", "property set maintenance-mode=true")):
         admin.type("node2", f"runuser -u {user} -- mainstay {line}", code=1, expect=f"ACLs do not allow {user}|does not exist")
     admin.type("node2", "runuser -u bob -- mainstay cib", reject="apache2|Web")
+    admin.type("node1", "mainstay acl role create limited read xpath /cib deny xpath \"//primitive[@class='stonith']\"")
+    admin.type("node1", "mainstay acl user create bob limited")
+    partial = "Warning: ACLs hide a part of the configuration, so this result may be wrong"
+    for line in ("verify", "check", "plan --node-down node1", "resource disable Web --plan"):
+        admin.type("node2", f"runuser -u bob -- mainstay {line} || true", expect=partial)
+    admin.type("node2", "mainstay plan --node-down node1", reject=partial)
     admin.type("node2", "mainstay audit", expect=(
         "alice: .*maintenance-mode=true.*: done", "alice: .*: denied", "bob: .*: denied"))
 
