@@ -49,6 +49,9 @@ KNOWN_DIFFERENCES = (
     KnownDifference("Pacemaker stops the dependents of a promoted instance until it has probed that instance again",
                     r"Initiating stop operation [AB]_stop_0.*P_monitor_0 on \w+\): expected 'not running' but got 'promoted'",
                     ("A", "B"), "", "stop start"),
+    KnownDifference("Pacemaker promotes a second instance before it has probed a node that has rejoined in maintenance mode",
+                    r"Unmanaged instance P:\d+ will be left promoted[^\n]*\n[^\n]*Actions: Demote +P:\d+",
+                    ("P",), "", "promote demote"),
     KnownDifference("Pacemaker has erased the remote node's history, whose old promoted monitor causes a demotion after a failed start",
                     r"Result of probe operation for P on far1.*Result of start operation for P on far1: error",
                     ("P",), "start demote stop", "start stop"))
