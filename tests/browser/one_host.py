@@ -50,6 +50,17 @@ def what_stays_keeps_the_focus(browser):
         raise PageError("the focus is lost")
 
 
+def a_button_keeps_its_action(gate, browser):
+    """Other buttons appear and disappear while one has the focus. Only a toggle changes its text."""
+    browser.go("resource/A")
+    for button, command, then in (("Enable", "enable", "Disable"), ("Clean up", "disable", "Clean up")):
+        browser.tab_to(button)
+        gate.mainstay("resource", command, "A", "--wait")
+        browser.wait("the new buttons", lambda: ("Restart" in browser.text(".heading")) == (command == "enable"))
+        if browser.focused() != then:
+            raise PageError(f"the focus has moved from '{button}' to '{browser.focused()}'")
+
+
 def every_view_renders(browser):
     for view, text in (("what-if?node=node1&event=standby", "No resource would"), ("constraints", "No constraints"),
                        ("fencing", "Without levels"), ("properties", "batch-limit"), ("configuration", "Download"),
@@ -98,6 +109,7 @@ def tell(gate, browser):
 
     late_plans(gate, browser)
     what_stays_keeps_the_focus(browser)
+    a_button_keeps_its_action(gate, browser)
     every_view_renders(browser)
     odd_addresses(browser)
     another_window_logs_out(gate, browser)

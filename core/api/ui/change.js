@@ -86,7 +86,7 @@ function render(proposal) {
     h('div', { class: 'sheet-footer' },
       !isOutput && h('label', { key: 'reason' }, 'Reason for the audit log (optional)',
         h('input', { name: 'reason', autocomplete: 'off', maxlength: 200 })),
-      actions(button(pending === 'apply' || isOutput ? 'Close' : 'Cancel', close),
+      actions(button(pending === 'apply' || isOutput ? 'Close' : 'Cancel', close, { key: 'close' }),
         !isOutput && h('button', { type: 'submit', class: 'primary', disabled: pending !== '' || result === undefined },
           pending === 'apply' ? 'Applying…' : 'Apply')))));
 }

@@ -26,7 +26,8 @@ export function resourceActions(cluster, row) {
   const isSingle = top.kind === 'primitive' || top.kind === 'group';
   const isActive = row.nodes.length > 0;
   const targets = cluster.nodes.filter((node) => node.state.text === 'online' && !top.nodes.includes(node.name)).map(({ name }) => name);
-  const verb = (/** @type {string} */ text, name = text.toLowerCase()) => changeButton(text, `${text} ${id}`, [groupOf(row), name, id]);
+  const verb = (/** @type {string} */ text, /** @type {string} */ name, key = text) =>
+    changeButton(text, `${text} ${id}`, [groupOf(row), name, id], { key });
   const restarted = isSingle ? id : top.id;
   return [
     top.promoted.length > 0 && nodeButton('Switch over', `Switch over ${top.id}`, top.nodes.filter((name) => !top.promoted.includes(name)),
@@ -34,7 +35,7 @@ export function resourceActions(cluster, row) {
     isSingle && isActive && nodeButton('Move', `Move ${top.id}`, targets, 'The move leaves no constraint.',
       (node) => ['resource', 'move', top.id, node]),
     isActive && !row.device && changeButton('Restart', `Restart ${restarted}`, ['resource', 'restart', restarted]),
-    verb(row.enabled ? 'Disable' : 'Enable'),
+    row.enabled ? verb('Disable', 'disable', 'enabled') : verb('Enable', 'enable', 'enabled'),
     verb('Clean up', 'cleanup'),
     nodeButton('Ban', `Ban ${top.id}`, [...new Set([...top.nodes, ...cluster.nodes.map(({ name }) => name)])],
       'The ban lasts until you delete its constraint.', (node) => ['resource', 'ban', top.id, node]),

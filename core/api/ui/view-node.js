@@ -18,7 +18,7 @@ export function node(cluster, { name }) {
   /** @param {'standby' | 'maintenance'} mode */
   const toggle = (mode) => {
     const text = `${own[mode] ? 'End' : 'Start'} ${mode}`;
-    return changeButton(text, `${text}: ${name}`, ['node', own[mode] ? `un${mode}` : mode, name]);
+    return changeButton(text, `${text}: ${name}`, ['node', own[mode] ? `un${mode}` : mode, name], { key: mode });
   };
   const kind = { cluster: 'Node', remote: 'Remote node', guest: 'Guest node' }[own.kind];
   const facts = [kind, own.dc && 'designated controller (DC)', name === cluster.local_node && 'you are connected to this node'];

@@ -30,7 +30,7 @@ export function overview(cluster) {
   const toggle = maintenance ? 'End cluster maintenance' : 'Start cluster maintenance';
   return [
     heading('Overview', `${counted(nodes.length, 'node')}, ${cluster.quorate ? 'with' : 'without'} quorum`,
-      changeButton(toggle, toggle, ['property', 'set', `maintenance-mode=${!maintenance}`]),
+      changeButton(toggle, toggle, ['property', 'set', `maintenance-mode=${!maintenance}`], { key: 'maintenance' }),
       h('a', { class: 'button primary', href: '#new' }, 'Create resource')),
     h('div', { class: 'figures', key: 'figures' },
       figure('Resources running', counts.running, address('resources', '', { state: 'started' })),

@@ -36,8 +36,11 @@ export const notice = (text) => h('p', { class: 'notice', key: text }, text);
 /** @param {'resource' | 'node'} view @param {string} name */
 export const link = (view, name) => h('a', { href: address(view, name) }, name);
 
-/** @param {string} text @param {() => void} onclick @param {Record<string, any>} [properties] */
-export const button = (text, onclick, properties = {}) => h('button', { type: 'button', ...properties, onclick }, text);
+/**
+ * The text is the default key, so that a redraw cannot turn the button under the focus into another one. A toggle passes its own key.
+ * @param {string} text @param {() => void} onclick @param {Record<string, any>} [properties]
+ */
+export const button = (text, onclick, properties = {}) => h('button', { type: 'button', key: text, ...properties, onclick }, text);
 
 /** @param {...Content} content */
 export const actions = (...content) => h('div', { class: 'actions' }, content);
