@@ -505,7 +505,7 @@ std::set<std::string> DesignatedController::nodes_without_executor(bool alone) {
 void DesignatedController::plan(bool alone) {
   term_->outdated = term_->superseded = term_->only_probes = false;
   term_->probes_until = {};
-  if (term_->transition && term_->transition->ended()) {
+  if (term_->transition && term_->transition->ended() && !term_->transition->is_continued()) {
     term_->announcements = {};  // Their actions were blocked, and may run much later.
   }
   if (term_->transition && term_->transition->owes_notifications()) {

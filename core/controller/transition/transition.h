@@ -100,6 +100,8 @@ class Transition {
   bool finish(const OperationResult& result);
   /// Makes finish() return false for that action in flight, so that a new transition follows.
   void replan_after(const std::string& key) { last_keys_.insert(key); }
+  /// Whether replan_after() was called. The next transition then continues this one's work.
+  bool is_continued() const { return !last_keys_.empty(); }
 
   using Filter = std::function<bool(const model::GraphAction&)>;
   /// These actions of resources do not start in this transition. Returns whether there are any.
