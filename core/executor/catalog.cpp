@@ -95,8 +95,8 @@ Result<Catalog> parse_catalog(std::string_view text) {
       catalog.agents.push_back(agent_of(item));
     }
     for (const Json& item : document.at("bad")) {
-      catalog.bad.push_back(
-          {item.at("file").get<std::string>(), item.at("reason").get<std::string>()});
+      catalog.bad.push_back({item.at("file").get<std::string>(),
+                             item.at("reason").get<std::string>(), item.value("transient", false)});
     }
     return catalog;
   } catch (const std::exception& error) {

@@ -28,6 +28,7 @@ struct NativeAgent {
 struct BadPlugin {
   std::string file;
   std::string reason;
+  bool transient = false;  ///< an overloaded node fails a working plugin in the same way
 };
 
 /// Under this provider every native ocf agent is an executable for other cluster managers.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/installed_agents.h"
 
+#include <algorithm>
+#include <csignal>
 #include <utility>
 
 #include "core/base/format.h"
@@ -13,6 +15,8 @@ namespace {
 constexpr Duration kTogether{300};
 constexpr std::size_t kMaxCatalog = 16UL << 20U;
 constexpr Duration kCatalogTimeout{30'000};
+constexpr Duration kFirstPause{5'000};
+constexpr Duration kMaxPause = std::chrono::hours(1);
 
 Result<Catalog> catalog_of(const Result<ProcessResult>& result) {
   if (!result) {
@@ -29,6 +33,12 @@ Result<Catalog> catalog_of(const Result<ProcessResult>& result) {
                 "plugins from the agent directory");
   }
   return parse_catalog(result->output);
+}
+
+/// Whether the same files may give a better result when the node is less busy.
+bool is_inconclusive(const Result<ProcessResult>& result, const Result<Catalog>& catalog) {
+  return catalog ? std::ranges::any_of(catalog->bad, &BadPlugin::transient)
+                 : !result || result->timed_out || result->signal == SIGKILL;
 }
 
 }  // namespace
@@ -59,22 +69,31 @@ void InstalledAgents::read_soon() {
   delay_.after(kTogether, [this] { reader_->running() ? read_soon() : read_catalog(true); });
 }
 
-/// One hung listing must not make the native agents unusable, which fails their resources.
 void InstalledAgents::read_catalog(bool may_retry) {
   has_changed_ = false;
   watch_directories();
-  reader_->run({.arguments = {places_.host_program, "--catalog", places_.plugins},
-                .own_group = true,
-                .errors = Stream::inherited,
-                .max_output = kMaxCatalog + 1,
-                .timeout = kCatalogTimeout},
-               [this, may_retry](const Result<ProcessResult>& result) {
-                 if (may_retry && result && result->timed_out) {
-                   read_catalog(false);
-                 } else {
-                   listener_(catalog_of(result));
-                 }
-               });
+  reader_->run(
+      {.arguments = {places_.host_program, "--catalog", places_.plugins},
+       .own_group = true,
+       .errors = Stream::inherited,
+       .max_output = kMaxCatalog + 1,
+       .timeout = kCatalogTimeout},
+      [this, may_retry](const Result<ProcessResult>& result) { on_listing(result, may_retry); });
+}
+
+/// A busy moment must not make the native agents unusable, which fails their resources.
+void InstalledAgents::on_listing(const Result<ProcessResult>& result, bool may_retry) {
+  Result<Catalog> catalog = catalog_of(result);
+  if (!is_inconclusive(result, catalog)) {
+    pause_ = Duration{0};
+  } else if (may_retry) {
+    read_catalog(false);
+    return;
+  } else if (!has_changed_) {
+    pause_ = std::clamp(2 * pause_, kFirstPause, kMaxPause);
+    delay_.after(pause_, [this] { read_catalog(false); });
+  }
+  listener_(std::move(catalog));
 }
 
 /// Each call adds the directories of new providers.

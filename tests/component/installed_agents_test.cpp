@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Agents that are installed, replaced and removed while the daemon runs.
+#include <fcntl.h>
+
+#include "core/base/unique_fd.h"
 #include "tests/component/executor_fixture.h"
 
 namespace mainstay {
@@ -54,6 +57,20 @@ TEST_F(InstalledAgents, AreUsedAsSoonAsTheyAreThere) {
   install(TEST_OCF_ROOT + std::string("/resource.d/test/Scripted"), scripts() + "/test/Scripted");
   wait_until_reported();
   EXPECT_EQ(exit_code("ocf:test:Scripted", "monitor"), 0);
+}
+
+TEST_F(InstalledAgents, AreUsedOnceAStalledDiskResponds) {
+  install_dummy();
+  // Other processes cannot open a file while it has a lease. The holder receives a signal.
+  UniqueFd lease(::open(dummy().c_str(), O_RDONLY | O_CLOEXEC));
+  ASSERT_EQ(::fcntl(lease.get(), F_SETSIG, SIGURG), 0);
+  ASSERT_EQ(::fcntl(lease.get(), F_SETLEASE, F_WRLCK), 0);
+  start(plugins(), directory_ + "/ocf", directory_);
+  executor_->on_agents([this] { ++reported_; });
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor"), 5);
+  lease.reset();
+  wait_until_reported();
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor"), 7);
 }
 
 TEST_F(InstalledAgents, AreAlsoUnits) {

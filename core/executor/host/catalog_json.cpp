@@ -167,7 +167,8 @@ std::string render_catalog(const Inventory& inventory) {
     out[plugin.info.partial ? "partial" : "agents"].push_back(to_json(plugin));
   }
   for (const BadPlugin& bad : inventory.bad) {
-    out["bad"].push_back({{"file", bad.file}, {"reason", bad.reason}});
+    out["bad"].push_back(
+        {{"file", bad.file}, {"reason", bad.reason}, {"transient", bad.transient}});
   }
   return to_line(out);
 }

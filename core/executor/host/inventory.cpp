@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <filesystem>
 #include <set>
 
 #include "core/base/format.h"
 #include "core/base/words.h"
-#include "core/executor/catalog.h"
 #include "core/executor/host/catalog_json.h"
 #include "core/executor/host/connection_agent.h"
 #include "core/executor/host/inventory_cache.h"
@@ -63,14 +63,17 @@ ProcessRequest inspection(const Places& places, const std::string& file, bool wi
   return process;
 }
 
-/// The Plugin, or the reason why the file is none.
+/// The Plugin, or the reason why the file is none. Only Errc::unsupported proves a defect of the
+/// file: an overloaded node also causes timeouts, and the kernel kills processes to free memory.
 Result<Plugin> inspected(const std::string& file, const ProcessResult& end) {
   if (end.timed_out) {
-    return fail(Errc::timed_out, "loading the plugin timed out. Repair or remove the plugin");
+    return fail(Errc::timed_out,
+                "loading the plugin timed out. Unless the node is overloaded, repair or remove the "
+                "plugin");
   }
   if (end.signal != 0) {
-    return fail(Errc::unsupported, "signal " + std::to_string(end.signal) +
-                                       " terminated the process that loaded the plugin");
+    return fail(end.signal == SIGKILL ? Errc::unavailable : Errc::unsupported,
+                formatted("signal {} terminated the process that loaded the plugin", end.signal));
   }
   if (end.exit_status != 0) {
     return fail(Errc::unsupported, "the process that loaded the plugin exited with code " +
@@ -152,7 +155,8 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
     const std::string& file = (*files)[i];
     Result<Plugin>& plugin = plugins[i];
     if (!plugin) {
-      inventory.bad.push_back({file, plugin.error().context});
+      inventory.bad.push_back(
+          {file, plugin.error().context, plugin.error().code != Errc::unsupported});
     } else if (!known.insert(name_of(plugin->info)).second) {
       inventory.bad.push_back({file, "the plugin implements " + name_of(plugin->info) +
                                          ", which another plugin already implements"});

@@ -8,6 +8,7 @@
 
 #include "core/agent/agent_info.h"
 #include "core/base/result.h"
+#include "core/executor/catalog.h"
 #include "core/model/agent_name.h"
 #include "ocf-compat/environment.h"
 
@@ -28,11 +29,6 @@ struct Plugin {
   std::string types_failure = {};   ///< why `types` is incomplete
   std::string tested_scripts = {};  ///< see agent::Description
   std::string script_notice = {};   ///< see note_untested_scripts()
-};
-
-struct BadPlugin {
-  std::string file;
-  std::string reason;
 };
 
 struct Inventory {
