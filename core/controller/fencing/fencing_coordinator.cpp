@@ -144,7 +144,9 @@ Fencings FencingCoordinator::state_for_plan() {
   std::optional<TimePoint> next;
   if (const auto end = end_of_deadtime()) {
     fencings.awaited = cib::unseen_cluster_nodes(node_.cib());
-    next = fencings.awaited.empty() ? std::nullopt : end;
+    if (!fencings.awaited.empty()) {
+      next = *end;
+    }
   }
   for (const auto& [target, pause] : pauses_) {
     const fencing::PastFencing* last = last_of(node_.fencings().past(), target);
