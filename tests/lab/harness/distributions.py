@@ -92,5 +92,5 @@ def cluster_packages(distribution):
 def base_system(libraries=(), without=()):
     """Provides the general-purpose packages that mainstay requires, except those that have a package of their own."""
     names = ("/bin/sh", "/bin/bash", "bzip2", "dbus", "diffutils", "iproute", "openssh-clients", "systemd", "tar", "policycoreutils",
-             "libselinux-utils", "group(haclient)", "user(hacluster)", *libraries)
+             "libselinux-utils", "group(haclient)", "group(systemd-journal)", "user(hacluster)", *libraries)
     return Stub("base-system", tags=tuple(f"Provides: {name}" for name in names if name not in without))
