@@ -2,6 +2,7 @@
 """What playbooks do to Pacemaker: they write cib.xml on stopped nodes, control pacemaker.service and install its package."""
 
 import shutil
+import time
 
 import pytest
 
@@ -177,10 +178,14 @@ def test_unit_follows_the_daemon(lab, admin):
     admin.type("alone", "chmod +x /usr/sbin/mainstayd")
     admin.type_until("alone", "systemctl is-active mainstayd pacemaker", expect=r"\Aactive\nactive$")
 
-    admin.chapter("A stop ends the retries")
+    admin.chapter("The retries are a second apart, and a stop ends them")
+    restarts = "systemctl show -P NRestarts mainstayd"
+    earlier, began = int(admin.type("alone", restarts).out), time.monotonic()
     admin.type("alone", "chmod -x /usr/sbin/mainstayd && systemctl kill --kill-whom=main --signal=KILL mainstayd")
-    admin.type_until("alone", "systemctl show -P NRestarts mainstayd", expect="^([3-9]|[1-9][0-9]+)$")
-    admin.type("alone", "systemctl stop pacemaker; systemctl is-active mainstayd", code=3, expect="^(inactive|failed)$")
+    # pacemaker.service passes a stop on only while it waits for the daemon, and not during its own restart.
+    waiting = f"until [ $({restarts}) -ge {earlier + 3} ] && [ $({state}) = start-pre ]; do sleep 0.05; done"
+    admin.type("alone", f"{waiting}; systemctl stop pacemaker; systemctl is-active mainstayd", code=3, expect="^(inactive|failed)$")
+    assert time.monotonic() - began >= 3
 
 
 @pytest.mark.hosts("alone", debs=COMPAT)
