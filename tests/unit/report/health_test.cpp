@@ -168,9 +168,12 @@ test::Cib on_remote_node(const std::string& ban, bool is_promotable, bool has_fe
   const test::Element db = test::primitive("Db", "ocf:pacemaker:Stateful");
   test::HistoryOp monitor = test::operation_result("monitor", 0, 0);
   monitor.interval_ms = 10'000;
+  test::Element top = test::group("Top", {db});
+  if (is_promotable) {
+    top = test::clone("Top", db).meta({{"promotable", "true"}});
+  }
   test::Cib cib = test::two_nodes(
-      {far, is_promotable ? test::clone("Top", db).meta({{"promotable", "true"}})
-                          : test::group("Top", {db})},
+      {far, top},
       {test::location(ban + "1", "Top", "node1", "-INFINITY"),
        test::location(ban + "2", "Top", "node2", "-INFINITY")},
       {test::node_state(1).history(far, {test::operation_result("start", 0, 0), monitor}),
