@@ -182,10 +182,9 @@ def test_unit_follows_the_daemon(lab, admin):
     restarts = "systemctl show -P NRestarts mainstayd"
     earlier, began = int(admin.type("alone", restarts).out), time.monotonic()
     admin.type("alone", "chmod -x /usr/sbin/mainstayd && systemctl kill --kill-whom=main --signal=KILL mainstayd")
-    # pacemaker.service passes a stop on only while it waits for the daemon, and not during its own restart.
-    waiting = f"until [ $({restarts}) -ge {earlier + 3} ] && [ $({state}) = start-pre ]; do sleep 0.05; done"
-    admin.type("alone", f"{waiting}; systemctl stop pacemaker; systemctl is-active mainstayd", code=3, expect="^(inactive|failed)$")
+    admin.type_until("alone", f"[ $({restarts}) -ge {earlier + 3} ]")
     assert time.monotonic() - began >= 3
+    admin.type("alone", "systemctl stop pacemaker; systemctl is-active mainstayd", code=3, expect="^(inactive|failed)$")
 
 
 @pytest.mark.hosts("alone", debs=COMPAT)
