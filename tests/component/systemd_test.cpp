@@ -264,7 +264,9 @@ TEST_F(SystemdUnits, DoesNotExist) {
 
 TEST_F(SystemdUnits, AStuckUnitIsAnErrorAtTheDeadlineAndNotAStoppedOne) {
   Resource unit("systemd", "mainstay-test-stuck");
-  EXPECT_CODE(unit.run("start", std::chrono::seconds(2)), err_generic);
+  const auto started = unit.run("start", std::chrono::seconds(2));
+  EXPECT_EQ(started.code, OcfExitCode::err_generic);
+  EXPECT_NE(started.reason.find("job did not complete"), std::string::npos) << started.reason;
   const auto seen = unit.run("monitor", std::chrono::seconds(1));
   EXPECT_EQ(seen.code, OcfExitCode::err_generic);
   EXPECT_NE(seen.reason.find("activating"), std::string::npos) << seen.reason;

@@ -71,8 +71,9 @@ auto attempt(const std::string& what, Work work) -> Result<decltype(work())> {
   }
 }
 
+/// Rounds up. A wait that ended early would be followed by a request with no time for its reply.
 milliseconds left_until(Deadline deadline) {
-  const auto left = std::chrono::duration_cast<milliseconds>(deadline - Clock::now());
+  const auto left = std::chrono::ceil<milliseconds>(deadline - Clock::now());
   return std::clamp(left, milliseconds(0), milliseconds(std::chrono::hours(24)));
 }
 
@@ -142,7 +143,7 @@ class SdbusBus : public Bus {
       job = made;
       while (!outcome && Clock::now() < deadline) {
         pump(std::min(deadline, Clock::now() + kDoubt), [&] { return outcome.has_value(); });
-        if (!outcome && !has_job(unit, job, deadline)) {
+        if (!outcome && Clock::now() < deadline && !has_job(unit, job, deadline)) {
           outcome = "";
         }
       }
