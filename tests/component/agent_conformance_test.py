@@ -146,7 +146,15 @@ class Agents(unittest.TestCase):
         self.assertEqual(self.run_test()[0], 2)
 
 
+def enter_namespaces():
+    """`agent test` reports each mount and address that appears while it runs, and other tests add both if they run as root."""
+    unshare = ["unshare", "--net", "--mount", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
+    if "OWN_NAMESPACES" not in os.environ and subprocess.run([*unshare, "true"], stderr=subprocess.DEVNULL, check=False).returncode == 0:
+        os.execvpe("unshare", [*unshare, sys.executable, "-B", *sys.argv], {**os.environ, "OWN_NAMESPACES": "1"})
+
+
 if __name__ == "__main__":
+    enter_namespaces()
     BUILD = os.path.abspath(sys.argv.pop(1))
     # With AddressSanitizer, what its quarantine keeps is no leak of an agent's.
     os.environ["ASAN_OPTIONS"] = "quarantine_size_mb=0:thread_local_quarantine_size_kb=0"
