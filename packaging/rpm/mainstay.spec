@@ -28,6 +28,7 @@
 %define systemd_postun_with_restart() if [ -d /run/systemd/system ]; then systemctl daemon-reload; [ "$1" = 0 ] || systemctl try-restart %* || :; fi
 %endif
 
+%global runtime_drop_ins /run/systemd/system/mainstayd.service.d
 %global selinux_module %{_datadir}/selinux/packages/targeted/mainstay.cil
 %global selinux_relabel if selinuxenabled; then load_policy && restorecon -iR %{_sbindir}/mainstayd %{_sbindir}/mainstay-remoted %{_unitdir}/mainstayd.service %{_unitdir}/mainstay-remoted.service /var/lib/mainstay /run/mainstay; fi
 
@@ -248,23 +249,27 @@ fi
 
 %triggerun pacemaker-compat -- pacemaker
 # In `dnf swap`, the script of Pacemaker's package disables and stops pacemaker.service after this package has replaced the unit.
-# That would also disable mainstayd, which is prevented by the mask. $1 is 0 if this package is the one that is removed.
+# That would also disable and stop mainstayd, so the unit and the drop-in that links the two are masked.
+# $1 is 0 if this package is the one that is removed.
 if [ "$1" != 0 ] && [ -d /run/systemd/system ]; then
+  mkdir -p %{runtime_drop_ins}
+  ln -sf /dev/null %{runtime_drop_ins}/mainstayd-is-pacemaker.conf
   systemctl --quiet mask --runtime pacemaker.service || :
 fi
 
 %posttrans pacemaker-compat
 if [ -d /run/systemd/system ]; then
   systemctl --quiet --no-reload unmask --runtime pacemaker.service
+  rm -f %{runtime_drop_ins}/mainstayd-is-pacemaker.conf
   systemctl daemon-reload
   systemctl start var-lib-pacemaker-cib.mount || :
   # Either of the two enables the other.
   if systemctl --quiet is-enabled mainstayd.service pacemaker.service; then
     systemctl --quiet enable pacemaker.service || :
   fi
-  # It is active where mainstayd is. Its restart does not affect mainstayd.
+  # It is active where mainstayd is. The job mode keeps the restart from reaching mainstayd.
   if systemctl --quiet is-active mainstayd.service; then
-    systemctl --no-block restart pacemaker.service
+    systemctl --no-block --job-mode=ignore-requirements restart pacemaker.service
   fi
 fi
 

@@ -159,18 +159,24 @@ def test_unit_follows_the_daemon(lab, admin):
     admin.type("alone", "systemctl list-units --all --state=not-found", reject="sbd")
     admin.type("alone", "pcs --force -- qdevice destroy net")
 
-    admin.chapter("Neither a restart of the unit nor the end of its process affects the daemon")
-    pid = admin.type("alone", "systemctl show -P MainPID mainstayd").out.strip()
-    admin.type("alone", "systemctl kill --signal=KILL pacemaker && systemctl restart pacemaker")
-    admin.type("alone", "systemctl show -P MainPID mainstayd", expect=f"^{pid}$")
-
-    admin.chapter("A restart of the daemon leaves the resources running")
-    admin.type("alone", "mainstay property set stonith-enabled=false && mainstay resource create D ocf:heartbeat:Dummy --wait=60")
-    admin.type("alone", "systemctl restart mainstayd")
+    admin.chapter("Neither the end of the unit's process nor an installation of the package affects the daemon")
+    daemon = "systemctl show -P MainPID mainstayd"
+    pid = admin.type("alone", daemon).out.strip()
+    admin.type("alone", "systemctl kill --signal=KILL pacemaker")
+    admin.type_until("alone", state, expect="^exited$")
+    admin.type("alone", "/var/lib/dpkg/info/mainstay-pacemaker-compat.postinst configure")
     admin.type_until("alone", state, expect="^running$")
+    admin.type("alone", daemon, expect=f"^{pid}$")
+
+    admin.chapter("A restart of either unit restarts the daemon and leaves the resources running")
+    admin.type("alone", "mainstay property set stonith-enabled=false && mainstay resource create D ocf:heartbeat:Dummy --wait=60")
+    for unit in ("mainstayd", "pacemaker"):
+        pid = admin.type("alone", f"systemctl restart {unit} && {daemon}", reject=f"^(0|{pid})$").out.strip()
+        admin.type_until("alone", state, expect="^running$")
     admin.type("alone", "journalctl -u mainstayd", reject="resource=D action=stop")
 
     admin.chapter("The stop returns when the daemon has stopped")
+    admin.type("alone", "mainstay resource create Slow ocf:heartbeat:Delay startdelay=0 mondelay=0 stopdelay=2 --wait=60")
     admin.type("alone", "systemctl stop pacemaker; systemctl is-active mainstayd", code=3, expect="^inactive$")
 
     admin.chapter("The start fails with the daemon's, which systemd keeps retrying")
@@ -180,11 +186,19 @@ def test_unit_follows_the_daemon(lab, admin):
 
     admin.chapter("The retries are a second apart, and a stop ends them")
     restarts = "systemctl show -P NRestarts mainstayd"
-    earlier, began = int(admin.type("alone", restarts).out), time.monotonic()
+    stop = "systemctl stop pacemaker; systemctl is-active mainstayd"
     admin.type("alone", "chmod -x /usr/sbin/mainstayd && systemctl kill --kill-whom=main --signal=KILL mainstayd")
-    admin.type_until("alone", f"[ $({restarts}) -ge {earlier + 3} ]")
+    # From version 254 on, systemd retries without a delay while it stops pacemaker.service for the first retry.
+    admin.type_until("alone", "systemctl is-active pacemaker", code=3, expect="^(activating|failed)$")
+    began, earlier = time.monotonic(), int(admin.type("alone", restarts).out)
+    admin.type_until("alone", f"[ $({restarts}) -ge {earlier + 4} ]")
     assert time.monotonic() - began >= 3
-    admin.type("alone", "systemctl stop pacemaker; systemctl is-active mainstayd", code=3, expect="^(inactive|failed)$")
+    admin.type("alone", stop, code=3, expect="^(inactive|failed)$")
+
+    admin.chapter("A stop also ends the retries after the unit's own start has failed")
+    admin.type("alone", "systemctl start pacemaker", code=1)
+    admin.type_until("alone", "systemctl is-failed pacemaker")
+    admin.type("alone", stop, code=3, expect="^(inactive|failed)$")
 
 
 @pytest.mark.hosts("alone", debs=COMPAT)

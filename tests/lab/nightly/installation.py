@@ -77,3 +77,4 @@ def test_swap_keeps_the_node_running(lab, admin, tmp_path):
         admin.type("node1", "crm_mon -1", expect="VIP.*Started node1")
         admin.type("node1", "stat -c '%a %G' /var/lib/mainstay/cib", expect="^750 haclient$")
         admin.claim(host.run("systemctl show -P MainPID mainstayd").out == daemon, "mainstayd was not restarted")
+        admin.type("node1", "systemctl show -P PartOf mainstayd", expect=r"^pacemaker\.service$")
