@@ -48,20 +48,19 @@ Remedies remedies_in(const Transition& transition) {
   return found;
 }
 
-bool is_service(const model::GraphAction& action) {
-  return !is_of_connection(action) && action.agent.standard != "stonith";
-}
-
+/// A fence device cannot run on a remote node, and may be required to fence it.
 bool activates(const model::GraphAction& action) {
-  return is_service(action) && is_activation(subject_of(action));
+  return !is_of_connection(action) && action.agent.standard != "stonith" &&
+         is_activation(subject_of(action));
 }
 
 bool promotes(const model::GraphAction& action) {
   return subject_of(action) == "promote";
 }
 
+/// This includes fence devices, because their moves change the balance of the nodes.
 bool withdraws(const model::GraphAction& action) {
-  return is_service(action) && is_withdrawal(subject_of(action));
+  return !is_of_connection(action) && is_withdrawal(subject_of(action));
 }
 
 void append(Indices& to, const Indices& more) {
