@@ -40,11 +40,22 @@ bool contains(const std::vector<std::uint32_t>& ids, std::uint32_t id) {
   return std::find(ids.begin(), ids.end(), id) != ids.end();
 }
 
+/// The winners would remember the fencing of a node that they have followed through the restart of
+/// its daemon. The admission of the joiners erases that knowledge.
+std::set<std::string> suspected_joiners(const Replica& replica, const SyncResult& result) {
+  std::set<std::string> suspects = result.suspects;
+  for (const auto& [id, joiner] : result.joiners) {
+    if (result.restarts.contains(id) && replica.nodes().is_tracked(id)) {
+      suspects.erase(joiner.name);
+    }
+  }
+  return suspects;
+}
+
 /// With fabric fencing, the winners may have unfenced one of their own nodes since a loser fenced
 /// it. Only a new fencing proves that such a node is cut off.
-void learn_of_fencings(Replica& replica, const SyncResult& result) {
+void learn_of_fencings(Replica& replica, const SyncResult& result, std::set<std::string> suspects) {
   std::set<std::string> fenced = result.fenced;
-  std::set<std::string> suspects = result.suspects;
   if (replica.supports(Feature::inherited_state) && !fenced.empty() &&
       cib::uses_unfencing(replica.document())) {
     for (const auto& [id, member] : replica.nodes().members()) {
@@ -350,11 +361,12 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   if (joiner != result.joiners.end()) {
     reset_joiner(joiner->second);
   }
+  std::set<std::string> suspects = suspected_joiners(parts_.replica, result);
   parts_.replica.admit(result.joiners, result.seniority, result.level, result.accepted,
                        result.restarts, result.started);
   parts_.replica.learn_of_idle_remotes(result.idle_remotes);
   parts_.replica.miss(silent);
-  learn_of_fencings(parts_.replica, result);
+  learn_of_fencings(parts_.replica, result, std::move(suspects));
   if (result.sender == node_.self().id) {
     node_.send(Snapshot{result.round, node_.replica().encode()}, false);
   }
