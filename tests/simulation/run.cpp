@@ -277,13 +277,14 @@ class Run {
                            std::ranges::none_of(world_.nodes, [](const Node& node) {
                              return node.daemon && node.daemon->level() == 0;
                            });
-    // Nothing proves a reset of a node that never had quorum, that runs without mainstayd, or that
-    // may have withdrawn its watchdog for maintenance.
+    // Nothing proves a reset of a node that never had quorum together with a member, that runs
+    // without mainstayd, or that may have withdrawn its watchdog for maintenance.
     const bool is_watchdog_unknown =
         has_watchdog(world_.scenario) &&
         std::ranges::any_of(world_.corosync.nodelist(), [&](NodeId id) {
+          const NodeSet& witnesses = world_.node(id).know_watchdog;
           return !members.contains(id) &&
-                 (!world_.node(id).has_settled_with_quorum ||
+                 (std::ranges::find_first_of(members, witnesses) == members.end() ||
                   world_.administrator.restricts_resources() ||
                   (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
         });

@@ -135,8 +135,8 @@ class Node {
   TimePoint cut_off_at;                ///< The minimum if a partition without quorum has done it.
   TimePoint daemon_started_at;
   bool deserves_fencing =
-      false;  ///< A stop, or a monitor with on-fail=fence, failed since the boot.
-  bool has_settled_with_quorum = false;  ///< The cluster has had the time to learn of its watchdog.
+      false;              ///< A stop, or a monitor with on-fail=fence, failed since the boot.
+  NodeSet know_watchdog;  ///< These nodes have had the time to learn of its watchdog.
   bool has_promotion_score = false;  ///< An agent has set it since the node last left the cluster.
   TimePoint disturbed_until;
   Duration clock_skew{0};

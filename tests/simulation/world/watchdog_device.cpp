@@ -18,9 +18,13 @@ bool WatchdogDevice::set_timeout(std::chrono::seconds timeout) {
 }
 
 Status WatchdogDevice::feed() {
-  if (!node_.has_settled_with_quorum && node_.controller() != nullptr) {
+  if (node_.controller() != nullptr) {
     const controller::ClusterInfo info = node_.controller()->info();
-    node_.has_settled_with_quorum = info.view.quorate && info.connected && info.idle;
+    if (info.view.quorate && info.connected && info.idle) {
+      for (const model::Member& member : info.view.members) {
+        node_.know_watchdog.insert(member.id);
+      }
+    }
   }
   restart_countdown();
   return Done{};
