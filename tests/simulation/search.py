@@ -85,6 +85,7 @@ def as_read_by_pacemaker(cib):
     """Adds what the controller of Pacemaker records, and the defaults that differ in 2.1."""
     say_defaults(cib)
     cib.attrib.pop("unprobed-are-active", None)  # The last run may have been the alternative of the plan.
+    cib.attrib.pop("leaving-alone", None)  # Pacemaker's schema lacks it. Such a node has no quorum, and is shutting down.
     if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
         child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")
     for meta in cib.iterfind(".//clone/meta_attributes/nvpair[@name='clone-node-max'][@value='2']/.."):
