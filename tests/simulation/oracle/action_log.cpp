@@ -56,6 +56,8 @@ void ActionLog::on_killed(NodeId node, const std::string& instance) {
   for (const Action& action : running()) {
     if (is_killed(action) && action.changes_state()) {
       progress_[action.resource][{node, action.instance}] = {};
+    } else if (is_killed(action) && action.task == "monitor") {
+      progress_[action.resource].try_emplace({node, action.instance});
     }
   }
   std::erase_if(recent_, is_killed);
