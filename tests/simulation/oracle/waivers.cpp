@@ -61,11 +61,6 @@ bool is_waived(const Scenario& scenario, std::string_view promise) {
       (scenario.sets("on-fail=fence") || scenario.sets("multiple-active=block"))) {
     return true;
   }
-  // With 0.1.0, the history does not name the target of a live migration.
-  if (promise == "recovery" && scenario.sets("old-level=0") &&
-      scenario.sets("allow-migrate=true")) {
-    return true;
-  }
   // Such a resource also starts on a node that is still cut off from its data.
   if (promise == "recovery" && !fabric_devices(scenario).empty() &&
       std::ranges::any_of(kWithoutUnfencing, [&](auto option) { return scenario.sets(option); })) {
