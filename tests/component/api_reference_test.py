@@ -410,6 +410,7 @@ class RealOutputs(unittest.TestCase):
         self.mainstay("status", "wait")
         self.output("Incidents", "events", "--incidents", "--json")
         self.output("Availability", "availability", "--json")
+        self.gate.wait_for_plugin_builds()
         self.output("AgentBuilds", "agent", "list", "--json")
         self.output("Agents", "agents", "--json")
         self.output("Agent", "resource", "describe", "ocf:heartbeat:Dummy", "--json")

@@ -19,6 +19,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 
 # PAM asks this instead of the system's accounts.
 PAM = """auth required pam_exec.so quiet expose_authtok {folder}/check-password
@@ -122,6 +123,14 @@ class GateProcess:
     def mainstay(self, *words):
         return subprocess.run([self.program("mainstay"), *words], env=self.environment, check=True, capture_output=True,
                               text=True).stdout
+
+    def wait_for_plugin_builds(self):
+        """The daemon publishes them after a delay. A release without `agent list` prints nothing, so it is not awaited."""
+        deadline = time.monotonic() + 60
+        command = [self.program("mainstay"), "agent", "list", "--json"]
+        while subprocess.run(command, env=self.environment, check=False, capture_output=True, text=True).stdout.strip() == "[]":
+            if time.monotonic() > deadline:
+                raise TimeoutError("the daemon has not published the build of any plugin")
 
     def __enter__(self):
         self.write("mainstay.conf", "log-level = info\n")

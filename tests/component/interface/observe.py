@@ -113,6 +113,8 @@ def program_facts(build):
         for section in ("usage", "file", "failures", "daemon"):
             node.write("cib.xml", CIB)
             for line in sections[section]:
+                if section == "daemon" and "agent list" in line:
+                    node.wait_for_plugin_builds()
                 yield from command_facts(node, section, line)
         if node.threads:
             yield from request_facts(node, sections["requests"])
