@@ -220,12 +220,14 @@ std::vector<std::string> failed_stops(const Document& document, const std::strin
   return found;
 }
 
+Edit history_removal(const std::string& node, const std::string& resource) {
+  return {.kind = Edit::Kind::remove_all,
+          .path = "/cib/status/node_state[@uname='" + node + "']//lrm_resource[@id='" + resource +
+                  "']"};
+}
+
 Change forget_not_installed(const Document& document, const std::string& node) {
   Change change;
-  const auto forget = [&](const std::string& what) {
-    change.push_back({.kind = Edit::Kind::remove_all,
-                      .path = "/cib/status/node_state[@uname='" + node + "']//" + what + "']"});
-  };
   const pugi::xml_node histories = histories_of(document, node);
   const auto lacked = [](const pugi::xml_node& entry) {
     return entry.attribute("op-status").as_int() == model::kOpNotInstalled ||
@@ -236,12 +238,14 @@ Change forget_not_installed(const Document& document, const std::string& node) {
       continue;
     }
     const std::string id = history.attribute("id").value();
-    forget("lrm_resource[@id='" + id);
+    change.push_back(history_removal(node, id));
     histories.parent().parent().find_node([&](const pugi::xml_node& pair) {
       const std::string name = pair.attribute("name").value();
       if (name.starts_with("fail-count-" + id + "#") ||
           name.starts_with("last-failure-" + id + "#")) {
-        forget("nvpair[@name='" + name);
+        change.push_back({.kind = Edit::Kind::remove_all,
+                          .path = "/cib/status/node_state[@uname='" + node + "']//nvpair[@name='" +
+                                  name + "']"});
       }
       return false;
     });

@@ -73,6 +73,9 @@ bool has_migrated(const Document& document, const std::string& resource, const s
 /// Resources whose last operation on that node is a stop that failed: they may be active there.
 std::vector<std::string> failed_stops(const Document& document, const std::string& node);
 
+/// Erases the history of the resource on that node, so that the cluster probes it there again.
+Edit history_removal(const std::string& node, const std::string& resource);
+
 /// Makes the cluster look again at what could not be looked at or started on that node because its
 /// agent, its unit or what these need was not installed. Empty: there is nothing of that kind.
 Change forget_not_installed(const Document& document, const std::string& node);

@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/history.h"
+#include "core/cib/query.h"
 #include "core/controller/transition/describe.h"
 #include "core/model/operation_codes.h"
 
@@ -31,6 +32,9 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
     }
     if (waits && parts_.sessions.holds(action.node)) {
       parts_.sessions.send(action.node, link::Run{action});
+    }
+    if (waits && parts_.migrations.take_overlooked(action)) {
+      node_.send_edit({cib::history_removal(node_.self().name, action.resource)});
     }
     if (waits) {
       parts_.migrations.note_action(action);
