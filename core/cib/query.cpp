@@ -222,8 +222,8 @@ std::vector<std::string> failed_stops(const Document& document, const std::strin
 
 Edit history_removal(const std::string& node, const std::string& resource) {
   return {.kind = Edit::Kind::remove_all,
-          .path = "/cib/status/node_state[@uname='" + node + "']//lrm_resource[@id='" + resource +
-                  "']"};
+          .path = formatted("/cib/status/node_state[@uname='{}']//lrm_resource[@id='{}']", node,
+                            resource)};
 }
 
 Change forget_not_installed(const Document& document, const std::string& node) {
@@ -243,9 +243,10 @@ Change forget_not_installed(const Document& document, const std::string& node) {
       const std::string name = pair.attribute("name").value();
       if (name.starts_with("fail-count-" + id + "#") ||
           name.starts_with("last-failure-" + id + "#")) {
-        change.push_back({.kind = Edit::Kind::remove_all,
-                          .path = "/cib/status/node_state[@uname='" + node + "']//nvpair[@name='" +
-                                  name + "']"});
+        change.push_back(
+            {.kind = Edit::Kind::remove_all,
+             .path =
+                 formatted("/cib/status/node_state[@uname='{}']//nvpair[@name='{}']", node, name)});
       }
       return false;
     });

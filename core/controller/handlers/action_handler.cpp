@@ -27,19 +27,17 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
     if (only_changes_status(action)) {
       parts_.sessions.align(action.node);
     }
-    if (is_of_connection(action) && node_.supports(Feature::remote_nodes)) {
+    if (!waits || (is_of_connection(action) && node_.supports(Feature::remote_nodes))) {
       continue;
     }
-    if (waits && parts_.sessions.holds(action.node)) {
+    if (parts_.sessions.holds(action.node)) {
       parts_.sessions.send(action.node, link::Run{action});
     }
-    if (waits && parts_.migrations.take_overlooked(action)) {
+    if (parts_.migrations.take_overlooked(action)) {
       node_.send_edit({cib::history_removal(node_.self().name, action.resource)});
     }
-    if (waits) {
-      parts_.migrations.note_action(action);
-    }
-    if (waits && action.node == node_.self().name) {
+    parts_.migrations.note_action(action);
+    if (action.node == node_.self().name) {
       parts_.local.run(action);
     }
   }
