@@ -281,7 +281,8 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
     systemctl --quiet --no-reload disable pacemaker.service
     systemctl --quiet --no-reload add-wants multi-user.target mainstayd.service
   fi
-  systemctl kill pacemaker.service 2>/dev/null || :
+  # After a takeover, the unit's other processes belong to resources.
+  systemctl kill --kill-who=main pacemaker.service 2>/dev/null || :
   systemctl stop var-lib-pacemaker-cib.mount || :
 fi
 

@@ -261,12 +261,16 @@ Result<bool> UnitControl::write_drop_in(const std::string& unit) const {
 }
 
 Result<bool> UnitControl::remove_drop_in(const std::string& unit) const {
-  const auto former = remove_file(former_drop_in_file(drop_in_root_, unit));
-  const auto ours = remove_file(drop_in_file(drop_in_root_, unit));
-  if (!former || !ours) {
-    return former ? ours : former;
+  bool any = false;
+  // Pacemaker's file is kept while the unit runs, because Pacemaker needs it after a rollback.
+  for (const auto file : {drop_in_file, former_drop_in_file, pacemaker_drop_in_file}) {
+    const auto removed = remove_file(file(drop_in_root_, unit));
+    if (!removed) {
+      return removed.error();
+    }
+    any = any || *removed;
   }
-  return *former || *ours;
+  return any;
 }
 
 /// After a drop-in directory has been created or removed, systemd reads all unit directories before

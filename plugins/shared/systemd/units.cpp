@@ -94,6 +94,10 @@ std::string former_drop_in_file(const std::string& root, const std::string& unit
   return drop_in_directory(root, unit) + "/50-mainstay.conf";
 }
 
+std::string pacemaker_drop_in_file(const std::string& root, const std::string& unit) {
+  return drop_in_directory(root, unit) + "/50-pacemaker.conf";
+}
+
 std::string drop_in_text(const std::string& unit) {
   // Before= is about shutdown alone: stopping goes the other way round, so mainstayd, which comes
   // after the target, ends first and stops the unit itself. systemd must neither start nor stop the

@@ -48,6 +48,9 @@ std::string drop_in_directory(const std::string& root, const std::string& unit);
 std::string drop_in_file(const std::string& root, const std::string& unit);
 /// What releases before 0.2 called it.
 std::string former_drop_in_file(const std::string& root, const std::string& unit);
+/// Pacemaker's own drop-in, which remains after a takeover. It delays the unit's stop until
+/// pacemaker.service has stopped.
+std::string pacemaker_drop_in_file(const std::string& root, const std::string& unit);
 std::string drop_in_text(const std::string& unit);
 
 }  // namespace mainstay::systemd

@@ -3,13 +3,14 @@
 Pacemaker then takes it back, and also takes over a cluster that mainstay created."""
 
 import itertools
+import shutil
 import time
 
 import pytest
 
-from harness import packages, web_cluster
+from harness import files, packages, web_cluster
 from harness.manual import typed_lines
-from harness.running import ROOT
+from harness.running import ROOT, built_package
 
 GUIDE = "docs/migrating-from-pacemaker.md"
 VIP = "192.168.56.10"
@@ -30,8 +31,7 @@ SERVICES = (
 )
 
 
-@pytest.mark.requires("pacemakerd")
-def test_take_over(lab, admin):
+def create_with_pcs(lab, admin, services):
     admin.chapter("A tutorial's cluster, made by pcs")
     packages.fetch(("pcs",), PACKAGES)
     lab.boot_all()
@@ -40,8 +40,13 @@ def test_take_over(lab, admin):
         # Debian unstable creates the account as expired, and its apache script cannot create the directory.
         host.run("mkdir -p /run/apache2")
         host.run("rm /usr/sbin/policy-rc.d; echo hacluster:secret | chpasswd; chage -E -1 hacluster; systemctl start pcsd")
-    for line in (*CLUSTER, *lab.bmcs.device_commands(["node1", "node2"], "pcs"), *SERVICES):
+    for line in (*CLUSTER, *lab.bmcs.device_commands(["node1", "node2"], "pcs"), *services):
         admin.type("node1", line, timeout=180)
+
+
+@pytest.mark.requires("pacemakerd")
+def test_take_over(lab, admin):
+    create_with_pcs(lab, admin, SERVICES)
     admin.type_until("node1", "pcs status", expect=(r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1"), timeout=120)
     begin = time.monotonic()
     lab.client.start(VIP)
@@ -64,6 +69,36 @@ def test_take_over(lab, admin):
 
     admin.type("node1", "mainstay resource create Added ocf:pacemaker:Dummy --wait=60")
     roll_back(lab, admin, (r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1", r"Added\s.*Started"))
+
+
+@pytest.mark.requires("pacemakerd")
+@pytest.mark.parametrize("leave", ("stop pacemaker", "poweroff"))
+def test_compat_package_after_a_take_over(lab, admin, leave):
+    """Resources that Pacemaker has started are still tied to pacemaker.service: a daemon by its cgroup, and a unit by a drop-in."""
+    for host in lab.hosts.values():
+        files.write(host.root, "/etc/systemd/system/job.service", "[Service]\nExecStart=sleep infinity\n")
+    create_with_pcs(lab, admin, (*SERVICES, "pcs resource create Job systemd:job op stop timeout=20s --disabled",
+                                 "pcs constraint location Job prefers node1", "pcs resource enable Job --wait=120"))
+    admin.type("node1", "systemctl show -P Before job", expect=r"pacemaker\.service")
+    admin.type("node1", "cat /proc/$(pgrep --oldest apache2)/cgroup", expect=r"pacemaker\.service")
+    apache = admin.type("node1", "pgrep --oldest apache2").out
+
+    admin.chapter("mainstay takes it over, and replaces Pacemaker's packages")
+    admin.type("node1", "mainstay import --take-over", reject="remains in maintenance", timeout=300)
+    shutil.copy(built_package("mainstay-pacemaker-compat_*.deb"), lab.hosts["node1"].root + "/root/compat.deb")
+    for command in ("apt-get install --yes /root/compat.deb", "systemctl restart pacemaker",
+                    "dpkg --remove --force-depends mainstay-pacemaker-compat && dpkg --install /root/compat.deb"):
+        admin.type("node1", command, timeout=300)
+        admin.type_until("node1", "systemctl is-active pacemaker")
+        admin.type("node1", "crm_resource --wait", timeout=120)
+        admin.claim(admin.type("node1", "pgrep --oldest apache2").out == apache, "Apache has kept running")
+    admin.type("node1", "systemctl show -P TasksMax pacemaker", expect="infinity")
+
+    admin.chapter("The node leaves the cluster")
+    admin.type("node1", f"systemd-run --on-active=1s --timer-property=AccuracySec=1ms systemctl {leave}")
+    admin.type_until("node2", "mainstay status", timeout=120,
+                     expect=(r"OFFLINE: \[ node1 \]", r"WebSite\s.*Started node2", r"Job\s.*Started node2"))
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
 
 
 def switch_to_pacemaker(lab, admin, started):

@@ -303,6 +303,22 @@ TEST_F(UnitControlTest, WhatAFormerReleaseLeftIsRemoved) {
   EXPECT_TRUE(std::filesystem::is_empty(drop_in_directory(root_, "a.service")));
 }
 
+TEST_F(UnitControlTest, PacemakersDropInRemainsUntilTheStop) {
+  const std::string file = pacemaker_drop_in_file(root_, "a.service");
+  std::filesystem::create_directories(drop_in_directory(root_, "a.service"));
+  std::ofstream(file) << "[Unit]\nBefore=pacemaker.service\n";
+  systemd_.state.active_state = "active";
+  run("monitor");
+  EXPECT_TRUE(std::filesystem::exists(file));
+
+  std::filesystem::remove(drop_in_file(root_, "a.service"));  // as for a unit without a monitor
+  systemd_.asked.clear();
+  systemd_.going_down = true;
+  EXPECT_EQ(run("stop").code, OcfExitCode::success);
+  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"going down", "reload", "stop", "settled"}));
+  EXPECT_FALSE(std::filesystem::exists(file));
+}
+
 TEST_F(UnitControlTest, AProbePreparesTheDropInDirectoryOfAnInstalledUnit) {
   systemd_.state.load_state = "not-found";
   run("probe");
