@@ -139,7 +139,9 @@ int destroy(const Invocation& invocation) {
 
 int kill_daemons(const Invocation& /*invocation*/) {
   const Strings units = {"mainstayd", "corosync"};
-  for (const Strings& verb : {Strings{"kill", "--signal=KILL"}, Strings{"stop"}}) {
+  // The other processes of mainstayd.service include the daemons that scripts have started.
+  const Strings kill = {"kill", "--kill-who=main", "--signal=KILL"};
+  for (const Strings& verb : {kill, Strings{"stop"}}) {
     Strings argv = {"systemctl"};
     argv.insert(argv.end(), verb.begin(), verb.end());
     argv.insert(argv.end(), units.begin(), units.end());

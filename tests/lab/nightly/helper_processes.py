@@ -29,6 +29,14 @@ case $1 in
   monitor) exit "$(cat $state 2>/dev/null || echo 7)" ;;
 esac
 """
+DAEMON_AGENT = """#!/bin/sh
+case $1 in
+  meta-data) echo '<resource-agent name="daemon"><version>1.0</version><parameters/><actions/></resource-agent>' ;;
+  start) setsid sleep 604 >/dev/null 2>&1 & until pgrep -xf 'sleep 604'; do :; done ;;
+  stop) pkill -xf 'sleep 604' || true ;;
+  monitor) pgrep -xf 'sleep 604' || exit 7 ;;
+esac
+"""
 
 
 def write_program(host, path, text):
@@ -125,6 +133,19 @@ def test_hung_cib_writer(lab, admin):
     admin.type_until("node2", "grep -c stored /var/lib/mainstay/cib/cib.xml", timeout=40)
     admin.type_until("node1", "mainstay status", reject="waiting for node2")
     admin.type("node1", "cat /run/reply", reject="Warning")
+
+
+def test_cluster_kill_leaves_the_resources_running(lab, admin):
+    """The daemons that scripts start are in the cgroup of mainstayd.service."""
+    for host in lab.hosts.values():
+        write_program(host, "/usr/lib/ocf/resource.d/lab/daemon", DAEMON_AGENT)
+    set_up(lab, admin)
+    admin.type("node1", "mainstay resource create Daemon ocf:lab:daemon --disabled && mainstay constraint location Daemon prefers node1")
+    admin.type("node1", "mainstay resource enable Daemon --wait && cat /proc/$(pgrep -xf 'sleep 604')/cgroup", expect="mainstayd.service")
+    admin.type("node1", "mainstay cluster kill && systemctl is-active mainstayd corosync; pgrep -axf 'sleep 604'",
+               expect=r"\A((failed|inactive)\n){2}\d+ sleep 604$")
+    admin.type_until("node2", "mainstay status", expect=r"Daemon\s.*Started node2", timeout=90)
+    admin.claim(lab.bmcs.switched, "node1 was fenced")
 
 
 @pytest.mark.parametrize("first", ["replica", "primary"])
