@@ -65,6 +65,13 @@ def broken_rule(agent, sequence, ours):
     return None
 
 
+def differs_after_script_timeout(our, their):
+    """Whether the records of one step differ, and a script has used up the timeout. A native action has no note."""
+    if not our or (our["code"], our["state"]) == (their["code"], their["state"]):
+        return False
+    return their["expired"] or (our["expired"] and bool(our["note"]))
+
+
 def compare(agent, sequence, ours, theirs, script):
     """Returns the reasons of the intended differences, and a sentence for the first other one or None."""
     reasons, changes, started = [], [], set()

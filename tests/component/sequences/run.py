@@ -3,6 +3,7 @@
 
 import argparse
 import collections
+import dataclasses
 import functools
 import json
 import multiprocessing
@@ -15,7 +16,7 @@ import sys
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(TESTS / "lab"))
 
-from comparison import COMMON, broken_rule, compare  # noqa: E402
+from comparison import COMMON, broken_rule, compare, differs_after_script_timeout  # noqa: E402
 from fence_agents import FENCE_AGENTS  # noqa: E402
 from harness import script_sets  # noqa: E402
 from network_agents import NETWORK_AGENTS  # noqa: E402
@@ -42,12 +43,21 @@ def inspect(build, agent):
     return "".join(pathlib.Path(file).read_text(encoding="latin-1") for file in files), metadata, description
 
 
+def run_both_sides(build, scripts, agent, sequence):
+    """The records of the plugin's side and of the script's."""
+    ours, theirs = (apart(scripts, lambda: World(build, agent).run(sequence, by_script), agent.on_host) for by_script in (False, True))
+    if agent.timeouts and any(map(differs_after_script_timeout, ours, theirs)):
+        # The shorter timeouts only save time. On a busy machine, they can expire before a script has started.
+        return run_both_sides(build, scripts, dataclasses.replace(agent, timeouts={}), sequence)
+    return ours, theirs
+
+
 def run_seed(build, scripts, plugin, script, candidates, native, seed):
     """Returns whether the plugin ran any action, the intended differences, and a report if the seed has failed."""
     agent = AGENTS[plugin]
     sequence = generate(agent, candidates, native, seed)
     try:
-        ours, theirs = (apart(scripts, lambda: World(build, agent).run(sequence, by_script), agent.on_host) for by_script in (False, True))
+        ours, theirs = run_both_sides(build, scripts, agent, sequence)
     except RuntimeError as error:
         return False, [], f"FAILED {plugin} seed {seed}: {sequence.resources}, {', '.join(map(str, sequence.steps))}: {error}"
     reasons, difference = compare(agent, sequence, ours, theirs, script)

@@ -9,6 +9,7 @@ import pathlib
 import shlex
 import shutil
 import subprocess
+import time
 import traceback
 
 from harness.script_sets import PATHS
@@ -129,6 +130,7 @@ class World:
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
         action, _, level = step.action.partition("@")
         parameters = {name: value.format_map(self.names) for name, value in sequence.resources[step.resource].items()}
+        deadline = time.monotonic() + self._timeout
         print(json.dumps({"resource": f"R{step.resource}", "agent": self.agent.name, "action": "monitor" if action == "probe" else action,
                           "parameters": parameters | ({"OCF_CHECK_LEVEL": level} if level else {}), "meta": sequence.meta,
                           "timeout_ms": self._timeout * 1000, "interval_ms": 10_000 if action == "monitor" else 0,
@@ -140,4 +142,4 @@ class World:
             elif not name.startswith("notice-"):
                 (ATTRIBUTES / name).write_text(value + "\n", encoding="utf-8")
         return {"code": 1 if answer["timed_out"] else answer["code"], "reason": "timed out" if answer["timed_out"] else answer["reason"],
-                "note": answer["note"], "state": self.agent.observe(self)}
+                "note": answer["note"], "expired": time.monotonic() >= deadline, "state": self.agent.observe(self)}
