@@ -11,6 +11,7 @@ from harness import distributions, rpms
 from harness.manual import inline_command, typed_lines
 from harness.process import call
 from harness.running import ROOT, built_package
+from scenarios import first_cluster
 
 GUIDE = "docs/install.md"
 ADDRESS = r"192\.168\.56\.10/24"
@@ -33,7 +34,7 @@ def unpack_archive(directory):
     call("tar", "-C", str(directory), "-xf", archive)
 
 
-@pytest.mark.hosts("node1", debs=[])
+@pytest.mark.hosts("node1", "node2", debs=[])
 @pytest.mark.parametrize("obtain", (clone, unpack_archive))
 def test_build_outside_the_checkout(lab, admin, tmp_path, obtain):
     obtain(tmp_path)
@@ -44,10 +45,13 @@ def test_build_outside_the_checkout(lab, admin, tmp_path, obtain):
     call("cmake", "--preset", "release", "-DMAINSTAY_WERROR=ON", cwd=tree, env=environment, timeout=600)
     build, install = typed_lines(GUIDE, "Debian")
     call("sh", "-c", build, cwd=tree, env=environment, timeout=3000)
-    shutil.copytree(f"{tree}/out", lab.hosts["node1"].root + "/root/out")
+    for host in lab.hosts.values():
+        shutil.copytree(f"{tree}/out", host.root + "/root/out")
     lab.boot_all()
-    admin.type("node1", f"cd /root && {install} --yes")
-    start_address(admin)
+    for node in lab.hosts:
+        admin.type(node, f"cd /root && {install} --yes")
+    first_cluster.make_the_cluster(lab, admin)
+    first_cluster.recover_from_failures(lab, admin)
 
 
 @pytest.mark.requires("dnf")
