@@ -33,7 +33,7 @@
 %global selinux_relabel if selinuxenabled; then load_policy && restorecon -iR %{_sbindir}/mainstayd %{_sbindir}/mainstay-remoted %{_unitdir}/mainstayd.service %{_unitdir}/mainstay-remoted.service /var/lib/mainstay /run/mainstay; fi
 
 Name:           mainstay
-Version:        0.4.0
+Version:        0.5.0
 Release:        1%{?dist}
 Summary:        High-availability cluster resource manager
 License:        Apache-2.0
@@ -422,6 +422,8 @@ fi
 %{_mandir}/man8/pcs*.8*
 
 %changelog
+* Fri Jan 01 2027 mainstay maintainers <maintainers@mainstay.invalid> - 0.5.0-1
+- Supports rolling upgrades from 0.1.0, 0.2.0, 0.3.0 and 0.4.0.
 * Tue Dec 29 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.4.0-1
 - Safety fixes in the runtime and in native agents. Supports rolling upgrades from 0.1.0, 0.2.0 and 0.3.0.
 * Sat Dec 26 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.3.0-1
