@@ -12,7 +12,6 @@
 #include <sstream>
 #include <utility>
 
-#include "core/agent/mainstay_agent_start_record.h"
 #include "plugins/filesystem/device_check.h"
 #include "plugins/filesystem/mount_watch.h"
 #include "plugins/filesystem/mounted_device.h"
@@ -79,10 +78,6 @@ Reach reach_of(const std::vector<Mount>& mounts, const Mount& mount, bool is_bin
   return is_bind || others != 0 ? Reach::mount : Reach::filesystem;
 }
 
-agent::StartRecord record_of(const ActionContext& context, const Settings& settings) {
-  return {context, {"Filesystem", settings.device, settings.directory}};
-}
-
 std::string describe(const Mount& mount) {
   return mount.source + " (" + mount.fstype + ")";
 }
@@ -125,9 +120,7 @@ std::variant<FilesystemAgent::Target, ActionResult> FilesystemAgent::prepare(
     target.hidden_point = target.mount_point;
     target.hidden_point.insert(target.hidden_point.rfind('/') + 1, ".");
   }
-  if (const auto recorded = record_of(context, settings).read()) {
-    target.known = KnownMount::parse(*recorded);
-  }
+  target.known = MountRecord(context, settings).read();
   target.is_expected = context.action() != "start" && !context.is_probe();
   return target;
 }
@@ -191,9 +184,9 @@ const Mount* FilesystemAgent::find_own(const Target& target, const std::vector<M
 void FilesystemAgent::remember_other(const ActionContext& context, const Target& target,
                                      const std::vector<Mount>& mounts) {
   if (const Mount* there = find_at(mounts, target.mount_point)) {
-    record_of(context, target.settings).write(KnownMount::of(*there, false).text());
+    MountRecord(context, target.settings).write(KnownMount::of(*there, false));
   } else if (target.known) {
-    record_of(context, target.settings).remove();
+    MountRecord(context, target.settings).remove();
   }
 }
 
@@ -257,7 +250,7 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
   if (own == nullptr) {
     remember_other(context, target, *mounts);
   } else {
-    record_of(context, settings).write(KnownMount::of(*own, true).text());
+    MountRecord(context, settings).write(KnownMount::of(*own, true));
   }
   if (own != nullptr && own->target == target.hidden_point) {
     return half_stopped(*own);
@@ -319,7 +312,7 @@ ActionResult FilesystemAgent::mount_device(const ActionContext& context, Target&
   // A helper that fails may still have mounted the filesystem.
   const std::vector<Mount> now = list_mounts().value_or({});
   if (const Mount* there = find_at(now, fs::canonical(settings.directory, error))) {
-    record_of(context, settings).write(KnownMount::of(*there, true).text());
+    MountRecord(context, settings).write(KnownMount::of(*there, true));
   }
   return mounted ? ActionResult::ok() : ActionResult::failed(mounted.error().context);
 }
@@ -422,7 +415,7 @@ Status FilesystemAgent::release_all(const ActionContext& context, const Settings
     Status released = release(context, settings, one, until);
     // Any mount of the device keeps another node from mounting it safely.
     const bool has_device =
-        !settings.is_bind && is_numbered_by_device(own) && one.device == own.device;
+        !settings.is_bind && block_device_of(own) != 0 && one.device == own.device;
     if (!released && (one.id == own.id || has_device)) {
       return released;
     }
@@ -433,9 +426,10 @@ Status FilesystemAgent::release_all(const ActionContext& context, const Settings
 /// After `umount -l`, or in another mount namespace, a filesystem is active without a mount here.
 bool FilesystemAgent::is_detached(const Target& target) {
   const std::optional<KnownMount>& known = target.known;
-  return known && known->is_own && !target.settings.is_bind &&
-         std::ranges::count(list_mounts().value_or({}), known->device, &Mount::device) == 0 &&
-         is_claimed(known->device);
+  return known && known->is_own && !target.settings.is_bind && known->block_device != 0 &&
+         std::ranges::count(list_mounts().value_or({}), known->block_device, block_device_of) ==
+             0 &&
+         is_claimed(known->block_device);
 }
 
 Status FilesystemAgent::release_detached(const ActionContext& context, const Target& target) {
@@ -448,9 +442,10 @@ Status FilesystemAgent::release_detached(const ActionContext& context, const Tar
     }
     const std::vector<int>& signals =
         Clock::now() < half ? settings.term_signals : settings.kill_signals;
-    const std::vector<pid_t> users = settings.force_unmount == ForceUnmount::no
-                                         ? std::vector<pid_t>()
-                                         : users_of(target.known->device);
+    const std::vector<pid_t> users =
+        settings.force_unmount == ForceUnmount::no
+            ? std::vector<pid_t>()
+            : users_of_detached(target.known->id, target.known->device);
     for (const int signal : signals.empty() ? std::vector{0} : signals) {
       signal_and_wait(users, signal, std::chrono::duration_cast<milliseconds>(kTry));
     }
@@ -481,7 +476,7 @@ ActionResult FilesystemAgent::stop(const ActionContext& context) {
   }
   if (own != nullptr) {
     target.known = KnownMount::of(*own, true);
-    record_of(context, target.settings).write(target.known->text());
+    MountRecord(context, target.settings).write(*target.known);
     if (const Status released = release_all(context, target.settings, *mounts, *own); !released) {
       return ActionResult::failed(released.error().context);
     }
@@ -496,7 +491,7 @@ ActionResult FilesystemAgent::stop(const ActionContext& context) {
   if (target.on_device) {
     flush_buffers(is_block_device(own->source) ? own->source : target.device);
   }
-  record_of(context, target.settings).remove();
+  MountRecord(context, target.settings).remove();
   return ActionResult::ok();
 }
 
@@ -549,8 +544,8 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
                        : describe(*top) + " is mounted at the mount point instead of " +
                              target.settings.device);
   }
-  if (!target.known || !target.known->is_own || !target.known->is(*own)) {
-    record_of(context, target.settings).write(KnownMount::of(*own, true).text());
+  if (const KnownMount found = KnownMount::of(*own, true); target.known != found) {
+    MountRecord(context, target.settings).write(found);
   }
   if (own->target == target.hidden_point) {
     return half_stopped(*own);

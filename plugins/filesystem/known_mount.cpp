@@ -9,18 +9,36 @@
 
 namespace mainstay::filesystem {
 
-std::optional<KnownMount> KnownMount::parse(const std::string& text) {
+std::optional<KnownMount> MountRecord::read() const {
   KnownMount known;
-  std::istringstream fields(text);
+  std::istringstream fields(mount_.read().value_or(""));
   std::string owner;
   fields >> owner >> known.id >> known.device >> std::ws;
   known.is_own = owner == "own";
-  return std::getline(fields, known.target, '\0') ? std::optional(known) : std::nullopt;
+  if (!std::getline(fields, known.target, '\0')) {
+    return std::nullopt;
+  }
+  if (major(known.device) != 0) {
+    known.block_device = known.device;
+  } else {
+    std::istringstream(block_device_.read().value_or("0")) >> known.block_device;
+  }
+  return known;
 }
 
-std::string KnownMount::text() const {
-  return (is_own ? "own " : "other ") + std::to_string(id) + " " + std::to_string(device) + " " +
-         target;
+void MountRecord::write(const KnownMount& known) const {
+  if (known.block_device != 0 && known.block_device != known.device) {
+    block_device_.write(std::to_string(known.block_device));
+  } else {
+    block_device_.remove();
+  }
+  mount_.write((known.is_own ? "own " : "other ") + std::to_string(known.id) + " " +
+               std::to_string(known.device) + " " + known.target);
+}
+
+void MountRecord::remove() const {
+  mount_.remove();
+  block_device_.remove();
 }
 
 bool KnownMount::is_on_top() const {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// The mount that an earlier action found at the mount point, as text for a StartRecord.
+// The mount that an earlier action found at the mount point, and its record.
 #pragma once
 
 #include <optional>
 #include <string>
 
+#include "core/agent/mainstay_agent_start_record.h"
 #include "plugins/filesystem/mounted_device.h"
 #include "plugins/filesystem/mounts.h"
+#include "plugins/filesystem/settings.h"
 
 namespace mainstay::filesystem {
 
@@ -15,13 +17,12 @@ struct KnownMount {
   int id = 0;
   dev_t device = 0;
   std::string target;
+  dev_t block_device = 0;  ///< see block_device_of()
 
   static KnownMount of(const Mount& mount, bool is_own) {
-    return {is_own, mount.id, mount.device, mount.target};
+    return {is_own, mount.id, mount.device, mount.target, block_device_of(mount)};
   }
-  /// Nothing if the text is malformed.
-  static std::optional<KnownMount> parse(const std::string& text);
-  std::string text() const;
+  bool operator==(const KnownMount&) const = default;
 
   /// Whether its path leads to it. This is much cheaper than reading the mount table.
   bool is_on_top() const;
@@ -32,6 +33,23 @@ struct KnownMount {
     return mount.target == target && mount.device == device &&
            (mount.id == id || is_numbered_by_device(mount));
   }
+};
+
+/// Keeps a KnownMount until the next boot. `context` must outlive it.
+class MountRecord {
+ public:
+  MountRecord(const agent::ActionContext& context, const Settings& settings)
+      : mount_(context, {"Filesystem", settings.device, settings.directory}),
+        block_device_(context, {"Filesystem", settings.device, settings.directory, "device"}) {}
+
+  /// Nothing if there is no record, or if it is malformed.
+  std::optional<KnownMount> read() const;
+  void write(const KnownMount& known) const;
+  void remove() const;
+
+ private:
+  agent::StartRecord mount_;
+  agent::StartRecord block_device_;  ///< only if the mount's own number is not that of the device
 };
 
 }  // namespace mainstay::filesystem

@@ -47,6 +47,17 @@ bool is_numbered_by_device(const Mount& mount) {
   return major(mount.device) != 0;
 }
 
+dev_t block_device_of(const Mount& mount) {
+  if (is_numbered_by_device(mount)) {
+    return mount.device;
+  }
+  // Any other source could be on a file server that does not answer.
+  struct stat status {};
+  const bool is_device = mount.source.starts_with("/dev/") &&
+                         ::stat(mount.source.c_str(), &status) == 0 && S_ISBLK(status.st_mode);
+  return is_device ? status.st_rdev : 0;
+}
+
 bool is_claimed(dev_t device) {
   const std::filesystem::path directory =
       "/sys/dev/block/" + std::to_string(major(device)) + ":" + std::to_string(minor(device));

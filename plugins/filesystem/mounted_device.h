@@ -11,6 +11,8 @@ namespace mainstay::filesystem {
 
 /// False for a filesystem without a device, and for btrfs, which may have several.
 bool is_numbered_by_device(const Mount& mount);
+/// The block device that the filesystem holds, or one of several. 0 if it has none.
+dev_t block_device_of(const Mount& mount);
 /// By the device's number: links, /dev/mapper and UUID= lead to the same one.
 bool may_be_on_device(const Mount& mount, const std::string& device);
 /// A file on a loop device.

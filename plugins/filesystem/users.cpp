@@ -17,6 +17,7 @@
 #include <fstream>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "core/base/unique_fd.h"
 
@@ -85,13 +86,15 @@ class Search {
     }
   }
   /// No path contains a NUL, so only the device matches.
-  explicit Search(dev_t device)
-      : mount_{.source = {},
+  Search(int mount_id, dev_t device)
+      : mount_{.id = mount_id,
+               .source = {},
                .root = {},
                .target = std::string(1, '\0'),
                .fstype = {},
                .device = device},
-        inside_(mount_.target) {
+        inside_(mount_.target),
+        is_detached_(true) {
     set_device(device);
   }
 
@@ -128,11 +131,28 @@ class Search {
     device_in_maps_ = number.data();
   }
 
+  /// A file on btrfs has the device number of its subvolume, so only its mount identifies the
+  /// filesystem. That is the detached mount, which no table lists, or one in another namespace.
+  bool is_on_detached(const fs::path& process, const struct statx& file) const {
+    if (!is_detached_ || major(mount_.device) != 0 || (file.stx_mask & STATX_MNT_ID) == 0) {
+      return false;
+    }
+    if (std::exchange(listed_for_, process) != process) {
+      listed_ = list_mounts(process / "mountinfo").value_or({});
+    }
+    const int id = static_cast<int>(file.stx_mnt_id);
+    if (const auto found = std::ranges::find(listed_, id, &Mount::id); found != listed_.end()) {
+      return found->device == mount_.device;
+    }
+    // The kernel may have reused the number for a mount that a chroot hides from the process.
+    return id == mount_.id && std::ranges::count(list_mounts().value_or({}), id, &Mount::id) == 0;
+  }
+
   /// What a link in /proc leads to. Its text is the name that the file has for the process.
   bool is_there(const fs::path& process, const fs::path& link) const {
     if (device_) {
       const auto known = glance_at(link);
-      if (known && device_of(*known) == device_) {
+      if (known && (device_of(*known) == device_ || is_on_detached(process, *known))) {
         return true;
       }
     }
@@ -151,6 +171,9 @@ class Search {
 
   Mount mount_;
   std::string inside_;
+  bool is_detached_ = false;
+  mutable fs::path listed_for_;  ///< the process whose mounts are in `listed_`
+  mutable std::vector<Mount> listed_;
   std::optional<dev_t> device_;  ///< as its files have it, if all of the filesystem counts
   std::string device_in_maps_;
 };
@@ -174,8 +197,8 @@ std::vector<pid_t> users_of(const Mount& mount, Reach reach) {
   return found_by(Search(mount, reach));
 }
 
-std::vector<pid_t> users_of(dev_t device) {
-  return found_by(Search(device));
+std::vector<pid_t> users_of_detached(int mount_id, dev_t device) {
+  return found_by(Search(mount_id, device));
 }
 
 std::string describe_process(pid_t process) {

@@ -23,8 +23,8 @@ enum class Reach : std::uint8_t {
 /// cluster that ends itself stops nothing.
 std::vector<pid_t> users_of(const Mount& mount, Reach reach);
 
-/// The same for a filesystem that has no mount point here.
-std::vector<pid_t> users_of(dev_t device);
+/// The same for a filesystem that has no mount point here, by the numbers of its former mount.
+std::vector<pid_t> users_of_detached(int mount_id, dev_t device);
 
 /// "1234 (postgres)", for the log.
 std::string describe_process(pid_t process);

@@ -354,6 +354,33 @@ TEST(FilesystemOnTheKernel, EndsUsersInMountNamespacesOfTheirOwn) {
   }
 }
 
+/// Another node may mount the device only when this kernel has released it.
+TEST(FilesystemOnTheKernel, ReleasesTheDeviceOfAFilesystemThatHasNoMountPoint) {
+  if (!has_filesystem("btrfs") || !missing_program({"mkfs.btrfs"}).empty()) {
+    GTEST_SKIP() << "btrfs is missing";
+  }
+  const std::string apart =
+      "!unshare -m --propagation private sh -c 'cd /run/mnt/inner; exec sleep 300' >&- 2>&- & "
+      "echo $! > /run/user; "
+      "until [ \"$(readlink /proc/$(cat /run/user)/cwd)\" = /run/mnt/inner ]; do sleep 0.01; done";
+  const std::string is_free =
+      "!python3 -c 'import os; os.open(\"/run/disk\", os.O_RDONLY | os.O_EXCL)'";
+  for (const auto& [type, make_inner] :
+       Parameters{{"ext4", "mkdir"}, {"btrfs", "btrfs -q subvolume create"}}) {
+    for (const auto& [user, unmount] :
+         Parameters{{somebody("user", "/run/mnt/inner"), "!umount -l /run/mnt"},
+                    {apart, "!umount /run/mnt"}}) {
+      Story story = on_loop({"start", "!" + make_inner + " /run/mnt/inner", user,
+                             somebody("neighbour", "/run/source"), unmount, "new-executor", "probe",
+                             "stop", is_free, gone("user"), still_there("neighbour"), "probe"});
+      story.insert(story.begin(), "!rm /run/disk.img && truncate -s 128M /run/disk.img && mkfs." +
+                                      type + " -q /run/disk.img > /dev/null");
+      EXPECT_EQ(codes_of(disk({{"fstype", type}}), story), (std::vector<int>{0, 1, 0, 7}))
+          << type << " " << unmount;
+    }
+  }
+}
+
 TEST(FilesystemOnTheKernel, StopsWhatWasMountedTwice) {
   EXPECT_EQ(
       codes_of(tmpfs(), {"start", "!mount -t tmpfs tmpfs /run/mnt", "monitor", "stop", "monitor"}),
