@@ -135,18 +135,11 @@ class NodeCleaner {
     const std::string path =
         history_path() + "//lrm_resource[@id='" + history.attribute("id").value() + "']";
     const auto operations = history.children("lrm_rsc_op");
-    const std::string last_id = std::string(history.attribute("id").value()) + "_last_0";
-    const auto last_call =
-        history.find_child_by_attribute("id", last_id.c_str()).attribute("call-id").as_llong();
-    // A failure that no recovery has followed leaves the state open, so a probe must find it.
-    const bool ends_in_failure =
-        std::any_of(operations.begin(), operations.end(), [&](const pugi::xml_node& op) {
-          const bool is_recovered =
-              is_failure_record(op) &&
-              (last_call < 0 || op.attribute("call-id").as_llong() <= last_call);
-          return is_meant(op) && is_failure(op) && !is_recovered;
-        });
-    if (what_ == Forget::all || ends_in_failure) {
+    // After any failure, the resource may have been repaired or started by hand, so it is probed.
+    const bool has_failed = std::any_of(operations.begin(), operations.end(), [&](const auto& op) {
+      return is_meant(op) && is_failure(op);
+    });
+    if (what_ == Forget::all || has_failed) {
       remove_all(change_, path);
       return;
     }

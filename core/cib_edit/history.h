@@ -24,7 +24,7 @@ struct Failures {
 Result<Failures> parse_failures(const Strings& words);
 
 enum class Forget {
-  failures,  ///< fail counts and failed operations; a history that ends in a failure goes whole
+  failures,  ///< fail counts, and each history that has a failure
   all,       ///< the whole history: everything is probed again
 };
 

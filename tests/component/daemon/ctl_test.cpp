@@ -249,6 +249,18 @@ TEST_F(Operator, CleansAFailureUp) {
   EXPECT_THAT(type("status --full"), Not(HasSubstr("fail-count")));
 }
 
+TEST_F(Operator, ACleanupFindsAResourceThatWasStartedByHand) {
+  const std::string state = path("missing/D1.state");
+  run("resource create D1 ocf:heartbeat:Dummy state=" + state + " --force --wait=60");
+  ASSERT_THAT(type("status --full"), HasSubstr("fail-count=INFINITY"));
+  type("resource disable D1 --wait=60");
+  std::filesystem::create_directory(path("missing"));
+  std::ofstream(state) << "";
+  type("resource cleanup D1");
+  type("status wait 60");
+  EXPECT_FALSE(std::filesystem::exists(state)) << "the disabled resource was not probed";
+}
+
 TEST_F(Operator, SeesTheNewestEventsOfAJournalThatIsTooLong) {
   std::ofstream(path("journalctl"))
       << "#!/bin/sh\nyes -- \"-- $(printf %0999d 0)\" | head -n 17000\n"
