@@ -11,7 +11,6 @@
 #include "plugins/apache/apache_config.h"
 #include "plugins/apache/page_check.h"
 #include "plugins/shared/process/program.h"
-#include "plugins/shared/systemd/unit_watch.h"
 
 namespace mainstay::apache {
 namespace {
@@ -107,7 +106,8 @@ std::vector<std::string> pid_files(const ActionContext& context, const Distribut
 
 }  // namespace
 
-ApacheAgent::ApacheAgent() : control_(systemd::connect_system_bus) {}
+// A graceful stop waits for the last client, so the script ends it with signals.
+ApacheAgent::ApacheAgent() : control_(systemd::connect_system_bus, systemd::Escalation::signals) {}
 
 std::variant<ApacheAgent::Target, ActionResult> ApacheAgent::target_of(
     const ActionContext& context) {
@@ -283,7 +283,7 @@ ActionResult ApacheAgent::validate_all(const ActionContext& context) {
 agent::WatchStart ApacheAgent::watch(const ActionContext& context, const agent::Watcher& watcher) {
   const auto found = target_of(context);
   const auto* target = std::get_if<Target>(&found);
-  return target != nullptr ? systemd::watch_unit(target->unit, watcher) : agent::WatchStart{};
+  return target != nullptr ? control_.watch(context, target->unit, watcher) : agent::WatchStart{};
 }
 
 }  // namespace mainstay::apache

@@ -11,8 +11,8 @@ mainstay_library(shared_network SOURCES network/interface_choice.cpp network/ker
 pkg_check_modules(sdbus REQUIRED IMPORTED_TARGET sdbus-c++)
 string(REGEX MATCH "^[0-9]+" sdbus_major "${sdbus_VERSION}")
 pkg_check_modules(libsystemd REQUIRED IMPORTED_TARGET libsystemd)
-mainstay_library(shared_systemd SOURCES systemd/sdbus_bus.cpp systemd/unit_control.cpp systemd/unit_journal.cpp systemd/unit_watch.cpp
-                         systemd/units.cpp
+mainstay_library(shared_systemd SOURCES systemd/sdbus_bus.cpp systemd/unit_control.cpp systemd/unit_journal.cpp
+                         systemd/unit_members.cpp systemd/unit_stop.cpp systemd/unit_watch.cpp systemd/units.cpp
                  DEPENDS mainstay_base mainstay_agent_header mainstay_netlink PkgConfig::sdbus PkgConfig::libsystemd)
 set_source_files_properties(systemd/sdbus_bus.cpp systemd/unit_watch.cpp PROPERTIES
                             COMPILE_DEFINITIONS "MAINSTAY_SDBUS_MAJOR=${sdbus_major}")

@@ -10,7 +10,6 @@
 
 #include "core/agent/mainstay_agent.h"
 #include "plugins/shared/systemd/unit_control.h"
-#include "plugins/shared/systemd/unit_watch.h"
 
 namespace {
 
@@ -57,7 +56,7 @@ class SystemdAgent final : public mainstay::agent::ResourceAgent {
 
   WatchStart watch(const ActionContext& context, const Watcher& watcher) override {
     const auto unit = mainstay::systemd::unit_name(context.type());
-    return unit ? mainstay::systemd::watch_unit(*unit, watcher) : WatchStart{};
+    return unit ? control_.watch(context, *unit, watcher) : WatchStart{};
   }
 
   static std::vector<std::string> list_types() {

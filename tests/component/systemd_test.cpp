@@ -242,6 +242,88 @@ TEST_F(SystemdUnits, AreOrderedAgainstTheDaemonsStopAlone) {
   shell("rm " + kUnits + "mainstayd.service");
 }
 
+/// A service that takes a moment to stop.
+std::string slow_service(const std::string& unit_section) {
+  return "[Unit]\n" + unit_section +
+         "\n[Service]\nExecStart=/bin/sleep infinity\nExecStop=/bin/sleep 0.5\n";
+}
+
+TEST_F(SystemdUnits, AreStoppedOnlyWhenTheirMembersAre) {
+  write("mainstay-test-all.target",
+        "[Unit]\nWants=mainstay-test-a.service mainstay-test-c.service mainstay-test-d.service\n");
+  write("mainstay-test-a.service",
+        slow_service("PartOf=mainstay-test-all.target\nWants=mainstay-test-b.service"));
+  write("mainstay-test-b.service",
+        slow_service("PartOf=mainstay-test-a.service\nBefore=mainstay-test-a.service"));
+  write("mainstay-test-c.service", slow_service("BindsTo=mainstay-test-all.target"));
+  write("mainstay-test-d.service",
+        slow_service("StopWhenUnneeded=yes\nBefore=mainstay-test-b.service"));
+  Resource unit("systemd", "mainstay-test-all.target");
+  const std::string states =
+      "systemctl is-active mainstay-test-a "
+      "mainstay-test-b mainstay-test-c mainstay-test-d | sort -u";
+  ASSERT_EQ(unit.run("start").code, OcfExitCode::success);
+  EXPECT_CODE(unit.run("stop"), success);
+  EXPECT_EQ(output_of(states), "inactive\n");
+
+  ASSERT_EQ(unit.run("start").code, OcfExitCode::success);
+  ASSERT_EQ(shell("systemctl stop --no-block mainstay-test-all.target"), 0);
+  EXPECT_CODE(unit.run("stop"), success);
+  EXPECT_EQ(output_of(states), "inactive\n") << "after a stop by hand";
+}
+
+TEST_F(SystemdUnits, FailWithAMemberThatHadWorked) {
+  write("mainstay-test-all.service",
+        "[Unit]\nWants=mainstay-test-a.service mainstay-test-b.service\n"
+        "After=mainstay-test-a.service mainstay-test-b.service\n"
+        "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n");
+  const std::string member = "[Unit]\nPartOf=mainstay-test-all.service\n[Service]\n";
+  write("mainstay-test-a.service", member + "ExecStart=/bin/sleep infinity\n");
+  write("mainstay-test-b.service", member + "Type=oneshot\nExecStart=/bin/false\n");
+  Resource unit("systemd", "mainstay-test-all");
+  ASSERT_EQ(unit.run("start").code, OcfExitCode::success);
+  EXPECT_CODE(unit.run("monitor"), success);
+  kill_service("mainstay-test-a");
+  EXPECT_EQ(
+      unit.run("monitor").reason,
+      "mainstay-test-a.service is failed (signal), and is a part of mainstay-test-all.service");
+  EXPECT_CODE(unit.run("stop"), success);
+}
+
+TEST_F(SystemdUnits, AreStoppedAgainIfAnotherClientCancelsTheJob) {
+  write("mainstay-test-slow.service", slow_service(""));
+  Resource unit("systemd", "mainstay-test-slow");
+  ASSERT_EQ(unit.run("start").code, OcfExitCode::success);
+  std::thread administrator([] {
+    EXPECT_EQ(shell("while systemctl -q is-active mainstay-test-slow; do :; done; "
+                    "systemctl start mainstay-test-slow"),
+              0);
+  });
+  EXPECT_CODE(unit.run("stop"), success);
+  administrator.join();
+  EXPECT_EQ(output_of("systemctl is-active mainstay-test-slow"), "inactive\n");
+}
+
+TEST_F(SystemdUnits, AreStoppedInAnyOrderWhileTheirJobsWaitForTheDaemon) {
+  write("mainstayd.service",
+        "[Unit]\nWants=mainstay-resources.target\n[Service]\nExecStart=/bin/sleep infinity\n"
+        "ExecStop=/bin/sh -c 'while systemctl -q is-active mainstay-test-b; do sleep 0.1; done'\n");
+  write("mainstay-test-a.service", slow_service(""));
+  write("mainstay-test-b.service", slow_service("After=mainstay-test-a.service"));
+  ASSERT_EQ(shell("systemctl daemon-reload; systemctl start mainstayd"), 0);
+  Resource first("systemd", "mainstay-test-a");
+  Resource second("systemd", "mainstay-test-b");
+  ASSERT_EQ(first.run("start").code, OcfExitCode::success);
+  ASSERT_EQ(second.run("start").code, OcfExitCode::success);
+  ASSERT_EQ(shell("systemctl stop --no-block mainstayd mainstay-resources.target mainstay-test-a "
+                  "mainstay-test-b"),
+            0);
+  EXPECT_CODE(first.run("stop", std::chrono::seconds(10)), success);
+  EXPECT_EQ(output_of("systemctl is-active mainstay-test-b"), "active\n");
+  EXPECT_CODE(second.run("stop", std::chrono::seconds(10)), success);
+  shell("systemctl stop mainstayd; rm " + kUnits + "mainstayd.service");
+}
+
 TEST_F(SystemdUnits, SaysWhyAStartFailed) {
   Resource unit("systemd", "mainstay-test-broken");
   const auto started = unit.run("start");
@@ -324,8 +406,8 @@ class Watching {
     input.loop = this;
     input.add_descriptor = [](void* loop, int descriptor, void (*ready)(void*), void* context) {
       auto& self = *static_cast<Watching*>(loop);
-      self.descriptor_ = descriptor;
-      self.handle_ = [ready, context] { ready(context); };
+      self.descriptors_.push_back({descriptor, POLLIN, 0});
+      self.handlers_.emplace_back([ready, context] { ready(context); });
       return loop;
     };
     input.remove_descriptor = [](void*, void*) {};
@@ -334,16 +416,17 @@ class Watching {
   bool wait_for(const int& change) {
     const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(10);
     while (change == 0 && std::chrono::steady_clock::now() < until) {
-      pollfd waiting{descriptor_, POLLIN, 0};
-      ::poll(&waiting, 1, 100);
-      handle_();
+      ::poll(descriptors_.data(), descriptors_.size(), 100);
+      for (const auto& handle : handlers_) {
+        handle();
+      }
     }
     return change != 0;
   }
 
  private:
-  int descriptor_ = -1;
-  std::function<void()> handle_;
+  std::vector<pollfd> descriptors_;
+  std::vector<std::function<void()>> handlers_;
 };
 
 TEST_F(SystemdUnits, AreWatchedHoweverManyTheyAre) {
@@ -366,14 +449,16 @@ TEST_F(SystemdUnits, AreWatchedHoweverManyTheyAre) {
   for (const int number : {0, kMany - 1}) {
     const std::string unit = "mainstay-test@" + std::to_string(number);
     ASSERT_EQ(shell("systemctl start " + unit), 0);
-    EXPECT_TRUE(watching.wait_for(changes[static_cast<std::size_t>(number)]))
-        << "the end of the job for " << unit;
-    changes[static_cast<std::size_t>(number)] = 0;
     ASSERT_EQ(shell("systemctl kill -s KILL " + unit), 0);
     EXPECT_TRUE(watching.wait_for(changes[static_cast<std::size_t>(number)]))
         << "the end of " << unit;
   }
   EXPECT_EQ(changes[1], 0);
+  ASSERT_EQ(shell("systemctl start mainstay-test@2; systemctl stop mainstay-test@2"), 0);
+  ASSERT_EQ(shell("systemctl start mainstay-test@3; systemctl kill -s KILL mainstay-test@3"), 0);
+  EXPECT_TRUE(watching.wait_for(changes[3]));
+  EXPECT_EQ(changes[2], 0) << "a start may follow a stop by hand";
+  EXPECT_TRUE(watching.wait_for(changes[2]));
   for (void* watch : watches) {
     agent.unwatch(watch);
   }
@@ -398,6 +483,30 @@ TEST(Apache, IsStoppedWithoutItsConfiguration) {
   EXPECT_CODE(web.run("stop"), success);
   ASSERT_EQ(shell(back), 0);
   EXPECT_NE(shell("systemctl -q is-active apache2"), 0);
+}
+
+TEST_F(SystemdUnits, OfAWebServerGetSignalsIfTheirGracefulStopDoesNotEnd) {
+  write("mainstay-test-web.service",
+        "[Service]\nExecStart=/bin/sh -c 'trap \"\" TERM; sleep infinity'\nKillSignal=SIGWINCH\n");
+  ASSERT_EQ(shell("systemctl start mainstay-test-web"), 0);
+  EXPECT_CODE(Resource("apache", "apache")
+                  .run("stop", std::chrono::seconds(4), {{"unit", "mainstay-test-web"}}),
+              success);
+  EXPECT_NE(shell("systemctl -q is-active mainstay-test-web"), 0);
+}
+
+TEST(Apache, AcceptsLongHeadersAndFailsOnlyLocallyWithABadConfiguration) {
+  const std::string file = "/etc/apache2/conf-enabled/test.conf";
+  Resource web("apache", "apache");
+  std::ofstream(file) << "Nonsense\n";
+  EXPECT_CODE(web.run("start"), err_generic);
+  EXPECT_CODE(web.run("stop"), success);
+  const std::string value(6'000, 'x');
+  std::ofstream(file) << "LoadModule headers_module /usr/lib/apache2/modules/mod_headers.so\n"
+                      << "Header set One " << value << "\nHeader set Two " << value << "\n";
+  EXPECT_CODE(web.run("start", std::chrono::seconds(20), {{"testregex", "</html>"}}), success);
+  EXPECT_CODE(web.run("stop"), success);
+  std::filesystem::remove(file);
 }
 
 TEST(Apache, ServesAndIsChecked) {

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <initializer_list>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,7 +21,15 @@ namespace mainstay::systemd {
 using Clock = std::chrono::steady_clock;
 using Deadline = Clock::time_point;
 
-enum class Verb : std::uint8_t { start, stop };
+/// A job in systemd's queue.
+struct Job {
+  std::string unit;
+  bool stops = false;
+  bool is_running = false;
+};
+
+/// Whether a stop job waits for the jobs of units that are ordered after its unit.
+enum class Ordering : std::uint8_t { kept, ignored };
 
 /// What systemd made of the files of a unit when it last read them.
 struct LoadedFiles {
@@ -42,23 +51,33 @@ class Bus {
   /// Waits until the unit is up, or down without a job, told by its PropertiesChanged; its last
   /// state at the deadline.
   virtual Result<UnitState> settled_state(const std::string& unit, Deadline deadline) = 0;
-  /// Enqueues a job and waits for its JobRemoved. Its result: "done", "failed", "canceled",
+  /// Enqueues a start job and waits for its JobRemoved. Its result: "done", "failed", "canceled",
   /// "timeout", "dependency", …; "" when the job is gone without that word (systemd restarted
   /// meanwhile).
-  virtual Result<std::string> run_job(Verb verb, const std::string& unit, Deadline deadline) = 0;
-  /// True while a stop job that is ordered after mainstayd's would wait: the host is on its way
-  /// down, or mainstayd itself is being stopped.
-  virtual Result<bool> is_shutting_down(Deadline deadline) = 0;
+  virtual Result<std::string> start(const std::string& unit, Deadline deadline) = 0;
+  /// Enqueues a stop job, which replaces any other job of the unit.
+  virtual Status request_stop(const std::string& unit, Ordering ordering, Deadline deadline) = 0;
+  /// Returns at `until`, or when a job of one of the units has ended since request_stop() or the
+  /// previous call.
+  virtual Status await_job_end(const std::vector<std::string>& units, Deadline until) = 0;
+  virtual Result<std::vector<Job>> jobs(Deadline deadline) = 0;
+  /// The units in these dependency properties of `unit`, such as "ConsistsOf". A property that this
+  /// version of systemd lacks is empty.
+  virtual Result<std::vector<std::string>> related(const std::string& unit,
+                                                   std::initializer_list<const char*> properties,
+                                                   Deadline deadline) = 0;
+  /// StopWhenUnneeded=.
+  virtual Result<bool> stops_when_unneeded(const std::string& unit, Deadline deadline) = 0;
+  /// Sends the signal to all processes of the unit.
+  virtual Status kill(const std::string& unit, int signal, Deadline deadline) = 0;
   /// Does not load the unit. Errors: not_found if it is not in systemd's memory.
   virtual Result<LoadedFiles> loaded_files(const std::string& unit, Deadline deadline) = 0;
   /// systemd unloads an inactive unit after each request, and parses its files again for the next
   /// one. This prevents that until it is called with `keep` false or the connection closes. Errors
   /// are ignored, because they only cost time.
   virtual void keep_loaded(const std::string& unit, bool keep, Deadline deadline) = 0;
-  /// Reads all unit files again.
-  virtual Status reload(Deadline deadline) = 0;
-  /// The same, without waiting longer than until systemd has begun. It answers nobody while it
-  /// reads.
+  /// Makes systemd read all unit files again, and waits only until it has begun. It answers nobody
+  /// while it reads.
   virtual Status begin_reload(Deadline deadline) = 0;
   /// Forgets a failure, and how often the unit was started lately.
   virtual Status reset_failed(const std::string& unit, Deadline deadline) = 0;

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Bus by sdbus-c++.
 #include <poll.h>
+#include <sys/statvfs.h>
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <optional>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -25,6 +28,10 @@ using JobOfUnit = sdbus::Struct<std::uint32_t, sdbus::ObjectPath>;
 using UnitListing =
     sdbus::Struct<std::string, std::string, std::string, std::string, std::string, std::string,
                   sdbus::ObjectPath, std::uint32_t, std::string, sdbus::ObjectPath>;
+/// The ID, unit, type and state of a job, and the paths of the job and of the unit.
+using JobListing = sdbus::Struct<std::uint32_t, std::string, std::string, std::string,
+                                 sdbus::ObjectPath, sdbus::ObjectPath>;
+constexpr std::uint64_t kSpaceForReload = std::uint64_t{16} << 20U;
 /// A signal can be lost while systemd executes itself anew: after this long without one, its state
 /// is read.
 constexpr std::chrono::seconds kDoubt{5};
@@ -114,29 +121,25 @@ class SdbusBus : public Bus {
     });
   }
 
-  Result<std::string> run_job(Verb verb, const std::string& unit, Deadline deadline) override {
-    const std::string what = (verb == Verb::start ? "cannot start " : "cannot stop ") + unit;
+  Result<std::string> start(const std::string& unit, Deadline deadline) override {
+    const std::string what = "cannot start " + unit;
     auto result = attempt(what, [&]() -> std::optional<std::string> {
       std::string job;
       std::optional<std::string> outcome;
-      const auto watch =
-          add_match(*connection_,
-                    "type='signal',sender='org.freedesktop.systemd1',"
-                    "interface='org.freedesktop.systemd1.Manager',member='JobRemoved'",
-                    [&](auto&& message) {
-                      std::uint32_t id = 0;
-                      sdbus::ObjectPath path;
-                      std::string name;
-                      std::string word;
-                      message >> id >> path >> name >> word;
-                      if (path == job) {
-                        outcome = word;
-                      }
-                    });
+      const auto watch = add_match(*connection_, kJobRemoved, [&](auto&& message) {
+        std::uint32_t id = 0;
+        sdbus::ObjectPath path;
+        std::string name;
+        std::string word;
+        message >> id >> path >> name >> word;
+        if (path == job) {
+          outcome = word;
+        }
+      });
       subscribe(deadline);
       limit(deadline);
       sdbus::ObjectPath made;
-      manager_->callMethod(verb == Verb::start ? "StartUnit" : "StopUnit")
+      manager_->callMethod("StartUnit")
           .onInterface(kManager)
           .withArguments(unit, std::string("replace"))
           .storeResultsTo(made);
@@ -156,6 +159,89 @@ class SdbusBus : public Bus {
       return fail(Errc::timed_out, what + ": the systemd job did not complete before the timeout");
     }
     return **result;
+  }
+
+  Status request_stop(const std::string& unit, Ordering ordering, Deadline deadline) override {
+    return attempt("cannot stop " + unit, [&] {
+      limit(deadline);
+      if (!ended_jobs_match_) {
+        ended_jobs_match_ = add_match(*connection_, kJobRemoved, [this](auto&& message) {
+          ended_jobs_.insert(unit_of_job(message));
+        });
+      }
+      subscribe(deadline);
+      manager_->callMethod("StopUnit")
+          .onInterface(kManager)
+          .withArguments(
+              unit, std::string(ordering == Ordering::kept ? "replace" : "ignore-dependencies"));
+      return Done{};
+    });
+  }
+
+  Status await_job_end(const std::vector<std::string>& units, Deadline until) override {
+    return attempt("cannot wait for a systemd job", [&] {
+      pump(until, [&] {
+        const std::set<std::string> ended = std::exchange(ended_jobs_, {});
+        return std::ranges::any_of(units, [&](const auto& unit) { return ended.contains(unit); });
+      });
+      return Done{};
+    });
+  }
+
+  Result<std::vector<Job>> jobs(Deadline deadline) override {
+    return attempt("cannot list the systemd jobs", [&] {
+      limit(deadline);
+      std::vector<JobListing> listed;
+      manager_->callMethod("ListJobs").onInterface(kManager).storeResultsTo(listed);
+      std::vector<Job> all;
+      all.reserve(listed.size());
+      for (const JobListing& row : listed) {
+        all.push_back({.unit = std::get<1>(row),
+                       .stops = std::get<2>(row) == "stop",
+                       .is_running = std::get<3>(row) == "running"});
+      }
+      return all;
+    });
+  }
+
+  Result<std::vector<std::string>> related(const std::string& unit,
+                                           std::initializer_list<const char*> properties,
+                                           Deadline deadline) override {
+    return attempt("cannot query the dependencies of " + unit, [&] {
+      limit(deadline);
+      const auto proxy = proxy_of(object_of(unit));
+      std::vector<std::string> units;
+      for (const char* name : properties) {
+        try {
+          const sdbus::Variant value = proxy->getProperty(name).onInterface(kUnit);
+          std::ranges::copy(value.get<std::vector<std::string>>(), std::back_inserter(units));
+        } catch (const sdbus::Error& error) {
+          if (error.getName() != "org.freedesktop.DBus.Error.UnknownProperty") {
+            throw;
+          }
+        }
+      }
+      return units;
+    });
+  }
+
+  Result<bool> stops_when_unneeded(const std::string& unit, Deadline deadline) override {
+    return attempt("cannot query " + unit, [&] {
+      limit(deadline);
+      const sdbus::Variant value =
+          proxy_of(object_of(unit))->getProperty("StopWhenUnneeded").onInterface(kUnit);
+      return value.get<bool>();
+    });
+  }
+
+  Status kill(const std::string& unit, int signal, Deadline deadline) override {
+    return attempt("cannot signal the processes of " + unit, [&] {
+      limit(deadline);
+      manager_->callMethod("KillUnit")
+          .onInterface(kManager)
+          .withArguments(unit, std::string("all"), static_cast<std::int32_t>(signal));
+      return Done{};
+    });
   }
 
   Result<LoadedFiles> loaded_files(const std::string& unit, Deadline deadline) override {
@@ -181,16 +267,13 @@ class SdbusBus : public Bus {
     }));
   }
 
-  Status reload(Deadline deadline) override {
-    return attempt("cannot reload the systemd configuration", [&] {
-      limit(deadline);
-      manager_->callMethod("Reload").onInterface(kManager);
-      return Done{};
-    });
-  }
-
   Status begin_reload(Deadline deadline) override {
     const std::string what = "cannot reload the systemd configuration";
+    // systemd refuses the request then, and the wait for its signal would delay the action.
+    if (struct statvfs run{}; ::statvfs("/run/systemd", &run) == 0 &&
+                              std::uint64_t{run.f_bavail} * run.f_frsize < kSpaceForReload) {
+      return fail(Errc::limit_exceeded, what + ": less than 16 MiB is free in /run");
+    }
     bool begun = false;
     auto sent = attempt(what, [&] {
       // systemd asks the bus who we are before it says that it begins: the connection must last
@@ -209,19 +292,6 @@ class SdbusBus : public Bus {
       return fail(Errc::timed_out, what + ": systemd did not begin the reload before the timeout");
     }
     return sent;
-  }
-
-  Result<bool> is_shutting_down(Deadline deadline) override {
-    return attempt("cannot query the system state from systemd", [&] {
-      limit(deadline);
-      const sdbus::Variant value = manager_->getProperty("SystemState").onInterface(kManager);
-      if (value.get<std::string>() == "stopping") {
-        return true;
-      }
-      return std::ranges::any_of(
-          list({"mainstayd.service", "mainstay-remoted.service"}, deadline),
-          [](const UnitListing& row) { return std::get<3>(row) == "deactivating"; });
-    });
   }
 
   Status reset_failed(const std::string& unit, Deadline deadline) override {
@@ -404,6 +474,8 @@ class SdbusBus : public Bus {
   std::unique_ptr<sdbus::IConnection> connection_;
   std::unique_ptr<sdbus::IProxy> manager_;
   bool subscribed_ = false;
+  std::set<std::string> ended_jobs_;  ///< their units
+  sdbus::Slot ended_jobs_match_;
 };
 
 }  // namespace

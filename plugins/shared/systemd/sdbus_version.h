@@ -4,7 +4,10 @@
 #pragma once
 
 #include <sdbus-c++/sdbus-c++.h>
+#include <systemd/sd-bus.h>
 
+#include <cstdlib>
+#include <memory>
 #include <string>
 #include <utility>
 
@@ -41,5 +44,25 @@ constexpr const char* kService = "org.freedesktop.systemd1";
 constexpr const char* kManagerPath = "/org/freedesktop/systemd1";
 constexpr const char* kManager = "org.freedesktop.systemd1.Manager";
 constexpr const char* kUnit = "org.freedesktop.systemd1.Unit";
+constexpr const char* kJobRemoved =
+    "type='signal',sender='org.freedesktop.systemd1',interface='org.freedesktop.systemd1.Manager',"
+    "member='JobRemoved'";
+
+/// The object of the unit with this name.
+inline std::string object_of(const std::string& unit) {
+  char* path = nullptr;
+  ::sd_bus_path_encode("/org/freedesktop/systemd1/unit", unit.c_str(), &path);
+  const std::unique_ptr<char, void (*)(void*)> owner(path, std::free);
+  return path == nullptr ? "" : path;
+}
+
+/// The unit that a JobRemoved is about.
+inline std::string unit_of_job(sdbus::Message& message) {
+  std::uint32_t id = 0;
+  sdbus::ObjectPath job;
+  std::string unit;
+  message >> id >> job >> unit;
+  return unit;
+}
 
 }  // namespace mainstay::systemd

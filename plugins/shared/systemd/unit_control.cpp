@@ -15,6 +15,8 @@
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
 #include "netlink/stranded_connections.h"
+#include "plugins/shared/systemd/unit_members.h"
+#include "plugins/shared/systemd/unit_watch.h"
 
 namespace mainstay::systemd {
 namespace {
@@ -58,55 +60,12 @@ bool is_up_to_date(const LoadedFiles& files, const std::string& drop_in, bool wa
   return there == wanted && !files.outdated;
 }
 
-/// While systemd stops mainstayd, a stop job for the unit waits for the end of that because of the
-/// drop-in, and mainstayd waits for the unit: then the drop-in must be forgotten first. Otherwise
-/// that can wait: true.
-Result<bool> forget_order(Bus& bus, Deadline deadline) {
-  auto going_down = bus.is_shutting_down(deadline);
-  if (!going_down || !*going_down) {
-    return going_down ? Result<bool>(true) : going_down;
-  }
-  auto reloaded = bus.reload(deadline);
-  return reloaded ? Result<bool>(false) : Result<bool>(reloaded.error());
-}
-
 /// The cluster counts failures itself.
 void forget_failure(const ActionContext& context, Bus& bus, const std::string& unit,
                     Deadline deadline) {
   if (auto reset = bus.reset_failed(unit, deadline); !reset) {
     context.log(agent::LogSeverity::warning, reset.error().context);
   }
-}
-
-/// The number of processes that keep a unit active although systemd calls it stopped. With
-/// SendSIGKILL=no, systemd gives up at TimeoutStopSec and leaves them running.
-Result<std::size_t> lingering_processes(Bus& bus, const std::string& unit, const UnitState& state,
-                                        Deadline deadline) {
-  const auto found = bus.processes(unit, deadline);
-  if (!found) {
-    return found.error();
-  }
-  return found->survive_stop && state.result != "timeout" ? 0 : found->count;
-}
-
-/// Errors: those of the bus; Errc::timed_out if processes remain at the deadline.
-Status await_last_process(Bus& bus, const std::string& unit, const UnitState& state,
-                          Deadline deadline) {
-  constexpr milliseconds kPollInterval{100};
-  while (activity(state) == Activity::stopped) {
-    const auto count = lingering_processes(bus, unit, state, deadline);
-    if (!count || *count == 0) {
-      return count ? Status(Done{}) : count.error();
-    }
-    if (Clock::now() + 2 * kPollInterval >= deadline) {
-      return fail(Errc::timed_out, formatted("cannot stop {}: {} of its processes are still "
-                                             "running. Increase the timeout of the stop operation",
-                                             unit, *count));
-    }
-    // systemd sends no signal when the control group of a stopped unit becomes empty.
-    ::poll(nullptr, 0, static_cast<int>(kPollInterval.count()));
-  }
-  return Done{};
 }
 
 /// A graceful stop would wait for these connections until they time out, and the address may not
@@ -319,11 +278,12 @@ void UnitControl::adopt(const ActionContext& context, const std::string& unit) c
 
 ActionResult UnitControl::start(const ActionContext& context, const std::string& unit) const {
   const Deadline deadline = own_deadline(context);
-  auto written = write_drop_in(unit);
+  // A full /run must not keep the service down. Each monitor tries to write the file again.
+  const auto written = write_drop_in(unit);
   if (!written) {
-    return failed(written.error());
+    context.log(agent::LogSeverity::warning, written.error().context);
   }
-  const bool must_reload = *written;
+  const bool must_reload = written.value_or(false);
   const auto end = with_bus<ActionResult>(deadline, [&](Bus& bus) -> Result<ActionResult> {
     UnitReference reference(bus, unit, deadline);  // only now, so that the drop-in is loaded too
     auto before = bus.unit_state(unit, deadline);
@@ -336,7 +296,10 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
       reference.release();
       forget_failure(context, bus, unit, deadline);  // or systemd's start limit refuses a recovery
     }
-    auto job = bus.run_job(Verb::start, unit, deadline);
+    auto job = bus.start(unit, deadline);
+    while (job && *job == "canceled") {  // Another client has replaced the job.
+      job = bus.start(unit, deadline);
+    }
     if (!job) {
       return job.error();
     }
@@ -386,50 +349,73 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
 
 ActionResult UnitControl::stop_unit(const ActionContext& context, const std::string& unit) const {
   const Deadline deadline = own_deadline(context);
-  auto removed = remove_drop_in(unit);
+  const auto removed = remove_drop_in(unit);
   if (!removed) {
-    return failed(removed.error());
+    context.log(agent::LogSeverity::warning, removed.error().context);
   }
-  bool must_reload = *removed;
-  const auto end = with_bus<ActionResult>(deadline, [&](Bus& bus) -> Result<ActionResult> {
-    if (must_reload) {
-      auto owed = forget_order(bus, deadline);
-      if (!owed) {
-        return owed.error();
-      }
-      must_reload = *owed;
-    }
+  const auto end = with_bus<Done>(deadline, [&](Bus& bus) -> Status {
     UnitReference reference(bus, unit, deadline);
     abort_stranded_connections(context, bus, unit, deadline);
-    auto job = bus.run_job(Verb::stop, unit, deadline);
-    if (!job && job.error().code == make_error_code(Errc::not_found)) {
-      return ActionResult::ok();
-    }
-    if (!job) {
-      return job.error();
-    }
-    auto after = bus.settled_state(unit, deadline);
+    const auto after = stop_completely(context, bus, unit, escalation_, deadline);
     if (!after) {
-      return after.error();
-    }
-    if (const Status empty = await_last_process(bus, unit, *after, deadline); !empty) {
-      return empty.error();
+      return after.error().code == Errc::not_found ? Status(Done{}) : after.error();
     }
     reference.release();  // Unloading makes systemd forget the drop-in.
-    if (must_reload) {
+    if (removed.value_or(false)) {
       if (after->active_state == "failed") {
         forget_failure(context, bus, unit, deadline);  // or systemd keeps what it has read
       }
       make_effective(context, bus, unit, false);
     }
-    if (activity(*after) == Activity::stopped) {
-      return ActionResult::ok();
-    }
-    return ActionResult::failed("the systemd stop job for " + unit + " finished with " +
-                                (job->empty() ? "no result" : "\"" + *job + "\"") +
-                                ", but the unit is " + after->active_state);
+    return Done{};
   });
-  return end ? *end : failed(end.error());
+  context.delete_notice();
+  return end ? ActionResult::ok() : failed(end.error());
+}
+
+/// A member with a drop-in is a resource of its own.
+Result<std::vector<std::string>> UnitControl::members(Bus& bus, const std::string& unit,
+                                                      Deadline deadline) const {
+  auto found = members_of(bus, unit, deadline);
+  if (found) {
+    std::erase_if(*found, [this](const std::string& member) {
+      return ::access(drop_in_file(drop_in_root_, member).c_str(), F_OK) == 0;
+    });
+  }
+  return found;
+}
+
+Result<ActionResult> UnitControl::check_members(const ActionContext& context, Bus& bus,
+                                                const std::string& unit) const {
+  const Deadline deadline = own_deadline(context);
+  const auto all = members(bus, unit, deadline);
+  if (!all || all->empty()) {
+    return all ? Result<ActionResult>(ActionResult::ok()) : all.error();
+  }
+  const auto failure = failure_among(bus, unit, *all, deadline);
+  if (!failure) {
+    return failure.error();
+  }
+  if (failure->requires_restart) {
+    return ActionResult::failed(failure->text);
+  }
+  if (failure->text.empty()) {
+    context.delete_notice();
+  } else {
+    context.set_notice(failure->text + ". Repair it, and start it with systemctl");
+  }
+  return ActionResult::ok();
+}
+
+agent::WatchStart UnitControl::watch(const ActionContext& context, const std::string& unit,
+                                     const agent::Watcher& watcher) const {
+  auto bus = connect_();
+  auto units = bus ? members(**bus, unit, own_deadline(context)) : bus.error();
+  if (!units) {
+    return {.watch = nullptr, .failure = units.error().context};
+  }
+  units->push_back(unit);
+  return watch_units(*units, watcher);
 }
 
 ActionResult UnitControl::monitor(const ActionContext& context, const std::string& unit) const {
@@ -444,7 +430,7 @@ ActionResult UnitControl::monitor(const ActionContext& context, const std::strin
         if (is_alias(unit, *state) && !record_of(context, unit).read()) {
           record_of(context, unit).write(state->id);
         }
-        return ActionResult::ok();
+        return context.is_probe() ? ActionResult::ok() : check_members(context, bus, unit);
       case Activity::stopped:
         if (const auto former = check_former_unit(context, bus, unit, deadline);
             !former || *former) {

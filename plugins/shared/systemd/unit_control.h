@@ -5,21 +5,29 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "core/agent/mainstay_agent.h"
 #include "plugins/shared/systemd/bus.h"
+#include "plugins/shared/systemd/unit_stop.h"
 
 namespace mainstay::systemd {
 
 class UnitControl {
  public:
   /// `drop_in_root`: where runtime drop-ins are read from.
-  explicit UnitControl(BusFactory connect, std::string drop_in_root = "/run/systemd/system")
-      : connect_(std::move(connect)), drop_in_root_(std::move(drop_in_root)) {}
+  explicit UnitControl(BusFactory connect, Escalation escalation = Escalation::none,
+                       std::string drop_in_root = "/run/systemd/system")
+      : connect_(std::move(connect)),
+        escalation_(escalation),
+        drop_in_root_(std::move(drop_in_root)) {}
 
   agent::ActionResult start(const agent::ActionContext& context, const std::string& unit) const;
   agent::ActionResult stop(const agent::ActionContext& context, const std::string& unit) const;
   agent::ActionResult monitor(const agent::ActionContext& context, const std::string& unit) const;
+  /// Watches the unit and its members.
+  agent::WatchStart watch(const agent::ActionContext& context, const std::string& unit,
+                          const agent::Watcher& watcher) const;
 
   /// True when systemd knows the unit file.
   Result<bool> exists(const std::string& unit, Deadline deadline) const;
@@ -28,6 +36,10 @@ class UnitControl {
 
  private:
   agent::ActionResult stop_unit(const agent::ActionContext& context, const std::string& unit) const;
+  Result<std::vector<std::string>> members(Bus& bus, const std::string& unit,
+                                           Deadline deadline) const;
+  Result<agent::ActionResult> check_members(const agent::ActionContext& context, Bus& bus,
+                                            const std::string& unit) const;
   /// Runs `work` on a fresh connection, again and again while systemd cannot be reached.
   template <class Value>
   Result<Value> with_bus(Deadline deadline, const std::function<Result<Value>(Bus&)>& work) const;
@@ -39,6 +51,7 @@ class UnitControl {
                       bool drop_in_wanted) const;
 
   BusFactory connect_;
+  Escalation escalation_;
   std::string drop_in_root_;
 };
 

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plugins/shared/systemd/unit_watch.h"
 
-#include <systemd/sd-bus.h>
+#include <fcntl.h>
+#include <sys/timerfd.h>
 
-#include <cstdlib>
+#include <algorithm>
+#include <array>
+#include <chrono>
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <utility>
 #include <vector>
 
+#include "core/base/unique_fd.h"
 #include "plugins/shared/systemd/sdbus_version.h"
+#include "plugins/shared/systemd/units.h"
 
 namespace mainstay::systemd {
 namespace {
@@ -25,35 +31,34 @@ constexpr const char* kUnitChanged =
     "type='signal',sender='org.freedesktop.systemd1',interface='org.freedesktop.DBus.Properties',"
     "member='PropertiesChanged',path_namespace='/org/freedesktop/systemd1/unit',"
     "arg0='org.freedesktop.systemd1.Unit'";
-constexpr const char* kJobRemoved =
-    "type='signal',sender='org.freedesktop.systemd1',interface='org.freedesktop.systemd1.Manager',"
-    "member='JobRemoved'";
 
-/// True for a PropertiesChanged by which the unit is not, or not any more, simply active.
-bool leaves_active(sdbus::Message& message) {
-  std::string interface;
-  std::map<std::string, sdbus::Variant> changed;
-  message >> interface >> changed;
-  const auto state = changed.find("ActiveState");
-  return state != changed.end() && state->second.get<std::string>() != "active";
-}
+/// The time that an administrator or a script has between a stop and a start.
+constexpr std::chrono::seconds kPauseAfterJob{5};
+constexpr std::chrono::seconds kPackagePollInterval{1};
 
-/// The object of the unit that a JobRemoved is about.
-std::string unit_of_job(sdbus::Message& message) {
-  std::uint32_t id = 0;
-  sdbus::ObjectPath job;
-  std::string unit;
-  message >> id >> job >> unit;
-  char* path = nullptr;
-  ::sd_bus_path_encode("/org/freedesktop/systemd1/unit", unit.c_str(), &path);
-  const std::unique_ptr<char, void (*)(void*)> owner(path, std::free);
-  return path == nullptr ? "" : path;
+/// Package scripts keep a service stopped while they replace its files.
+bool is_installing_packages() {
+  return std::ranges::any_of(
+      std::array{"/var/lib/dpkg/lock-frontend", "/var/lib/dpkg/lock", "/var/lib/rpm/.rpm.lock",
+                 "/usr/lib/sysimage/rpm/.rpm.lock"},
+      [](const char* path) {
+        const UniqueFd file(::open(path, O_RDONLY | O_CLOEXEC));
+        struct flock lock {};
+        lock.l_type = F_RDLCK;
+        return file && ::fcntl(file.get(), F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+      });
 }
 
 /// Has no other owner than the watches: the last one takes it along.
 class Hub {
  public:
-  using Watched = std::multimap<std::string, agent::Watcher>;  ///< by the unit's object
+  using Clock = std::chrono::steady_clock;
+  struct Entry {
+    agent::Watcher watcher;
+    bool is_stopped_by_job = false;
+    std::optional<Clock::time_point> due = {};  ///< the end of the pause after a job
+  };
+  using Watched = std::multimap<std::string, Entry>;  ///< by the unit's object
   using Place = Watched::iterator;
 
   explicit Hub(std::unique_ptr<sdbus::IConnection> connection)
@@ -63,26 +68,28 @@ class Hub {
     connection_->setMethodCallTimeout(kCallTimeoutUs);
     matches_.push_back(add_match(*connection_, kUnitChanged, [this](auto&& message) {
       const std::string path = message.getPath();
-      if (all_.contains(path) && leaves_active(message)) {
-        tell(path);
+      if (all_.contains(path)) {
+        on_change(path, message);
       }
     }));
-    matches_.push_back(add_match(*connection_, kJobRemoved,
-                                 [this](auto&& message) { tell(unit_of_job(message)); }));
+    matches_.push_back(add_match(*connection_, kJobRemoved, [this](auto&& message) {
+      on_job_end(object_of(unit_of_job(message)));
+    }));
     manager_->callMethod("Subscribe").onInterface(kManager);
   }
 
   bool listen(const agent::Watcher& watcher) {
     listening_ =
         watcher.listen(connection_->getEventLoopPollData().fd, [this] { handle_arrived(); });
-    return static_cast<bool>(*listening_);
+    timing_ = watcher.listen(timer_.get(), [this] { end_pauses(); });
+    return *listening_ && *timing_;
   }
 
   Place add(const std::string& unit, const agent::Watcher& watcher) {
     const std::lock_guard lock(mutex_);
     sdbus::ObjectPath path;
     manager_->callMethod("LoadUnit").onInterface(kManager).withArguments(unit).storeResultsTo(path);
-    const auto place = all_.emplace(path, watcher);
+    const auto place = all_.emplace(path, Entry{watcher});
     // While we waited for answers, signals may have been taken from the socket.
     drain();
     return place;
@@ -110,17 +117,72 @@ class Hub {
       }
     } catch (const sdbus::Error& error) {
       broken_ = true;
-      for (const auto& [path, watcher] : all_) {
-        watcher.lost("lost the D-Bus connection: " + error.getMessage());
+      for (const auto& [path, entry] : all_) {
+        entry.watcher.lost("lost the D-Bus connection: " + error.getMessage());
       }
     }
   }
 
-  void tell(const std::string& path) const {
-    const auto [begin, end] = all_.equal_range(path);
-    for (auto place = begin; place != end; ++place) {
-      place->second.changed();
+  void on_change(const std::string& path, sdbus::Message& message) {
+    std::string interface;
+    std::map<std::string, sdbus::Variant> changed;
+    message >> interface >> changed;
+    if (!changed.contains("ActiveState")) {
+      return;
     }
+    const bool runs = activity({.active_state = changed.at("ActiveState").get<std::string>()}) ==
+                      Activity::running;
+    using JobId = sdbus::Struct<std::uint32_t, sdbus::ObjectPath>;
+    const bool has_job =
+        changed.contains("Job") && std::get<0>(changed.at("Job").get<JobId>()) != 0;
+    for (auto [place, end] = all_.equal_range(path); place != end; ++place) {
+      Entry& entry = place->second;
+      entry.is_stopped_by_job = !runs && (has_job || entry.is_stopped_by_job);
+      if (has_job) {
+        entry.due.reset();
+      } else if (!runs && !entry.is_stopped_by_job) {
+        entry.watcher.changed();
+      }
+    }
+  }
+
+  void on_job_end(const std::string& path) {
+    for (auto [place, end] = all_.equal_range(path); place != end; ++place) {
+      place->second.due = Clock::now() + kPauseAfterJob;
+    }
+    if (all_.contains(path)) {
+      arm_timer();
+    }
+  }
+
+  void end_pauses() {
+    const std::lock_guard lock(mutex_);
+    const Clock::time_point now = Clock::now();
+    const bool is_extended = is_installing_packages();
+    for (auto& [path, entry] : all_) {
+      if (entry.due && *entry.due <= now) {
+        entry.due = is_extended ? std::optional(now + kPackagePollInterval) : std::nullopt;
+        if (!is_extended) {
+          entry.watcher.changed();
+        }
+      }
+    }
+    arm_timer();
+  }
+
+  /// This also clears an expiration, so the timer is never read.
+  void arm_timer() {
+    std::optional<Clock::time_point> first;
+    for (const auto& [path, entry] : all_) {
+      first = entry.due && (!first || *entry.due < *first) ? entry.due : first;
+    }
+    const auto since = first.value_or(Clock::time_point{}).time_since_epoch();
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(since);
+    const itimerspec time{
+        .it_interval = {},
+        .it_value = {.tv_sec = seconds.count(),
+                     .tv_nsec = std::chrono::nanoseconds(since - seconds).count()}};
+    ::timerfd_settime(timer_.get(), TFD_TIMER_ABSTIME, &time, nullptr);
   }
 
   std::mutex mutex_;
@@ -129,25 +191,35 @@ class Hub {
   Watched all_;
   std::vector<sdbus::Slot> matches_;
   bool broken_ = false;
-  std::unique_ptr<agent::Listening> listening_;  // ends before what it uses
+  UniqueFd timer_{::timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC)};
+  std::unique_ptr<agent::Listening> listening_;  // These two end before what they use.
+  std::unique_ptr<agent::Listening> timing_;
 };
 
 class UnitWatch final : public agent::Watch {
  public:
-  UnitWatch(std::shared_ptr<Hub> hub, Hub::Place place) : hub_(std::move(hub)), place_(place) {}
-  ~UnitWatch() override { hub_->remove(place_); }
+  explicit UnitWatch(std::shared_ptr<Hub> hub) : hub_(std::move(hub)) {}
+  ~UnitWatch() override {
+    for (const Hub::Place place : places_) {
+      hub_->remove(place);
+    }
+  }
   UnitWatch(const UnitWatch&) = delete;
   UnitWatch& operator=(const UnitWatch&) = delete;
 
+  void add(const std::string& unit, const agent::Watcher& watcher) {
+    places_.push_back(hub_->add(unit, watcher));
+  }
+
  private:
   std::shared_ptr<Hub> hub_;
-  Hub::Place place_;
+  std::vector<Hub::Place> places_;
 };
 
 /// The one connection of this process, while anybody watches.
 class Hubs {
  public:
-  agent::WatchStart begin(const std::string& unit, const agent::Watcher& watcher) {
+  agent::WatchStart begin(const std::vector<std::string>& units, const agent::Watcher& watcher) {
     const std::lock_guard lock(mutex_);
     try {
       std::shared_ptr<Hub> hub = hub_.lock();
@@ -158,10 +230,13 @@ class Hubs {
         }
         hub_ = hub;
       }
-      const Hub::Place place = hub->add(unit, watcher);
-      return {.watch = std::make_unique<UnitWatch>(std::move(hub), place), .failure = {}};
+      auto watch = std::make_unique<UnitWatch>(std::move(hub));
+      for (const std::string& unit : units) {
+        watch->add(unit, watcher);
+      }
+      return {.watch = std::move(watch), .failure = {}};
     } catch (const std::exception& error) {
-      return {.watch = nullptr, .failure = "cannot watch " + unit + ": " + error.what()};
+      return {.watch = nullptr, .failure = "cannot watch " + units.back() + ": " + error.what()};
     }
   }
 
@@ -172,9 +247,10 @@ class Hubs {
 
 }  // namespace
 
-agent::WatchStart watch_unit(const std::string& unit, const agent::Watcher& watcher) {
+agent::WatchStart watch_units(const std::vector<std::string>& units,
+                              const agent::Watcher& watcher) {
   static Hubs hubs;
-  return hubs.begin(unit, watcher);
+  return hubs.begin(units, watcher);
 }
 
 }  // namespace mainstay::systemd

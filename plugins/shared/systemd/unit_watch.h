@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// Hears from systemd when a unit leaves its active state, and when somebody's job for it ends: one
-// bus connection for all units of the process.
+// Reports at once when a unit stops running by itself. The effect of a job, such as that of
+// `systemctl stop`, is reported after a pause, because a start often follows. One bus connection
+// serves all units of the process.
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "core/agent/mainstay_agent.h"
 
 namespace mainstay::systemd {
 
-/// Begins to watch a unit. Threading: any. Takes a few round trips on the bus, at most a few
-/// seconds.
-agent::WatchStart watch_unit(const std::string& unit, const agent::Watcher& watcher);
+/// Begins to watch the units of one resource. Threading: any. Takes a few round trips on the bus,
+/// at most a few seconds.
+agent::WatchStart watch_units(const std::vector<std::string>& units, const agent::Watcher& watcher);
 
 }  // namespace mainstay::systemd

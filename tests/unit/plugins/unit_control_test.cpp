@@ -29,7 +29,6 @@ struct FakeSystemd {
   UnitState state{
       .load_state = "loaded", .active_state = "inactive", .sub_state = "dead", .result = "success"};
   LoadedFiles files{.drop_ins = {"/etc/systemd/system/a.service.d/mine.conf"}, .outdated = false};
-  bool going_down = false;
   bool is_loaded = true;
   std::string start_result = "done";
   std::string state_after_start = "active";
@@ -51,24 +50,34 @@ class FakeBus : public Bus {
   Result<UnitState> settled_state(const std::string&, Deadline) override {
     return answer("settled", systemd_.state);
   }
-  Result<std::string> run_job(Verb verb, const std::string&, Deadline) override {
-    const bool start = verb == Verb::start;
-    auto result = answer<std::string>(start ? "start" : "stop", systemd_.start_result);
+  Result<std::string> start(const std::string&, Deadline) override {
+    auto result = answer<std::string>("start", systemd_.start_result);
     if (result) {
-      systemd_.state.active_state = start ? systemd_.state_after_start : systemd_.state_after_stop;
+      systemd_.state.active_state = systemd_.state_after_start;
     }
     return result;
   }
-  Result<bool> is_shutting_down(Deadline) override {
-    return answer("going down", systemd_.going_down);
+  Status request_stop(const std::string&, Ordering, Deadline) override {
+    auto result = answer("stop", Done{});
+    if (result) {
+      systemd_.state.active_state = systemd_.state_after_stop;
+    }
+    return result;
   }
+  Status await_job_end(const std::vector<std::string>&, Deadline) override { return Done{}; }
+  Result<std::vector<Job>> jobs(Deadline) override { return std::vector<Job>(); }
+  Result<std::vector<std::string>> related(const std::string&, std::initializer_list<const char*>,
+                                           Deadline) override {
+    return std::vector<std::string>();
+  }
+  Result<bool> stops_when_unneeded(const std::string&, Deadline) override { return false; }
+  Status kill(const std::string&, int, Deadline) override { return Done{}; }
   Result<LoadedFiles> loaded_files(const std::string&, Deadline) override {
     EXPECT_FALSE(is_kept_) << "a referenced unit keeps its old files, which forces a reload";
     const auto files = answer("files", systemd_.files);
     return systemd_.is_loaded ? files : fail(Errc::not_found, "Unit a.service not loaded.");
   }
   Status begin_reload(Deadline) override { return answer("begin reload", Done{}); }
-  Status reload(Deadline) override { return answer("reload", Done{}); }
   void keep_loaded(const std::string&, bool keep, Deadline) override { is_kept_ = keep; }
   Status reset_failed(const std::string&, Deadline) override {
     EXPECT_FALSE(is_kept_) << "the reset must unload the unit";
@@ -136,7 +145,7 @@ class UnitControlTest : public ::testing::Test {
         [this]() -> Result<std::unique_ptr<Bus>> {
           return std::unique_ptr<Bus>(std::make_unique<FakeBus>(systemd_));
         },
-        root_);
+        Escalation::none, root_);
     UnitAgent agent(control);
     mainstay::testing::ActionCall call{.action = action == "probe" ? "monitor" : action};
     call.recurring = action != "probe";
@@ -174,7 +183,7 @@ TEST_F(UnitControlTest, AStopOfAUnitThatWasDroppedReloadsNothing) {
   run("start");
   systemd_.asked.clear();
   run("stop");
-  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"going down", "stop", "settled", "files"}));
+  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"stop", "state", "files"}));
 }
 
 TEST_F(UnitControlTest, StopWaitsUntilTheControlGroupIsEmpty) {
@@ -251,8 +260,7 @@ TEST_F(UnitControlTest, StopGivesTheUnitBack) {
   run("start");
   systemd_.asked.clear();
   EXPECT_EQ(run("stop").code, OcfExitCode::success);
-  EXPECT_EQ(systemd_.asked,
-            (std::vector<std::string>{"going down", "stop", "settled", "files", "begin reload"}));
+  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"stop", "state", "files", "begin reload"}));
   EXPECT_FALSE(has_drop_in());
 }
 
@@ -261,17 +269,7 @@ TEST_F(UnitControlTest, AStopOfAFailedUnitLetsSystemdDropIt) {
   systemd_.asked.clear();
   systemd_.state_after_stop = "failed";
   EXPECT_EQ(run("stop").code, OcfExitCode::success);
-  EXPECT_EQ(systemd_.asked,
-            (std::vector<std::string>{"going down", "stop", "settled", "reset", "files"}));
-}
-
-TEST_F(UnitControlTest, StopDuringShutdownForgetsTheOrderFirst) {
-  run("start");
-  systemd_.asked.clear();
-  systemd_.going_down = true;
-  EXPECT_EQ(run("stop").code, OcfExitCode::success);
-  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"going down", "reload", "stop", "settled"}));
-  EXPECT_FALSE(has_drop_in());
+  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"stop", "state", "reset", "files"}));
 }
 
 TEST_F(UnitControlTest, AMonitorAdoptsAUnitThatRan) {
@@ -313,9 +311,8 @@ TEST_F(UnitControlTest, PacemakersDropInRemainsUntilTheStop) {
 
   std::filesystem::remove(drop_in_file(root_, "a.service"));  // as for a unit without a monitor
   systemd_.asked.clear();
-  systemd_.going_down = true;
   EXPECT_EQ(run("stop").code, OcfExitCode::success);
-  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"going down", "reload", "stop", "settled"}));
+  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"stop", "state", "files"}));
   EXPECT_FALSE(std::filesystem::exists(file));
 }
 
@@ -333,7 +330,7 @@ TEST_F(UnitControlTest, AnUnloadedUnitRequiresNoReload) {
   systemd_.asked.clear();
   systemd_.is_loaded = false;
   EXPECT_EQ(run("stop").code, OcfExitCode::success);
-  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"going down", "stop", "settled", "files"}));
+  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"stop", "state", "files"}));
 }
 
 TEST_F(UnitControlTest, StopOfAMissingUnitSucceeds) {
@@ -343,7 +340,7 @@ TEST_F(UnitControlTest, StopOfAMissingUnitSucceeds) {
 
 TEST_F(UnitControlTest, AUnitThatDoesNotGoDownIsAFailedStop) {
   systemd_.state_after_stop = "active";
-  EXPECT_EQ(run("stop").code, OcfExitCode::err_generic);
+  EXPECT_EQ(run("stop", std::chrono::milliseconds(100)).code, OcfExitCode::err_generic);
 }
 
 TEST_F(UnitControlTest, MonitorTellsWhatIsWrong) {
