@@ -24,24 +24,14 @@ inline constexpr std::array kRouteNameDirectories = {"/etc/iproute2", "/usr/shar
 struct WebServer {
   const char* config_file;
   const char* unit;
-  const char* pid_file;                    ///< with that configuration
-  std::array<const char*, 2> config_test;  ///< a command that fails on a wrong configuration
+  const char* pid_file;  ///< with that configuration
 };
 
 /// SUSE, Debian and Enterprise Linux, in the order in which the OCF script looks for them.
 inline constexpr auto kWebServers = std::to_array<WebServer>({
-    {"/etc/apache2/httpd.conf",
-     "apache2.service",
-     "/run/httpd.pid",
-     {"/usr/sbin/start_apache2", "-t"}},
-    {"/etc/apache2/apache2.conf",
-     "apache2.service",
-     "/run/apache2/apache2.pid",
-     {"/usr/sbin/apache2ctl", "configtest"}},
-    {"/etc/httpd/conf/httpd.conf",
-     "httpd.service",
-     "/run/httpd/httpd.pid",
-     {"/usr/sbin/httpd", "-t"}},
+    {"/etc/apache2/httpd.conf", "apache2.service", "/run/httpd.pid"},
+    {"/etc/apache2/apache2.conf", "apache2.service", "/run/apache2/apache2.pid"},
+    {"/etc/httpd/conf/httpd.conf", "httpd.service", "/run/httpd/httpd.pid"},
 });
 inline constexpr std::array kWebServerPrograms = {
     "/sbin/httpd2",    "/usr/sbin/httpd2", "/usr/sbin/apache2",           "/sbin/httpd",

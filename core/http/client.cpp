@@ -47,7 +47,9 @@ Status send(Stream& stream, const Request& request, Deadline deadline) {
 }
 
 Error error_of(const boost::beast::error_code& code) {
-  return fail(code == beast::error::body_limit ? Errc::limit_exceeded : Errc::unavailable,
+  return fail(code == beast::error::body_limit || code == beast::error::header_limit
+                  ? Errc::limit_exceeded
+                  : Errc::unavailable,
               code.message());
 }
 
@@ -55,6 +57,8 @@ Result<Response> receive(Stream& stream, const Request& request, std::size_t max
                          Deadline deadline) {
   beast::response_parser<beast::string_body> parser;
   parser.body_limit(max_body);
+  constexpr std::uint32_t kMaxHeaders = 300 * 1024;  // as in curl; the library's default is 8 KiB
+  parser.header_limit(kMaxHeaders);
   parser.skip(request.method == "HEAD");
   std::string unread;
   std::array<char, std::size_t{16} << 10U> piece{};

@@ -10,7 +10,6 @@
 
 #include "plugins/apache/apache_config.h"
 #include "plugins/apache/page_check.h"
-#include "plugins/shared/process/program.h"
 
 namespace mainstay::apache {
 namespace {
@@ -214,13 +213,6 @@ ActionResult ApacheAgent::start(const ActionContext& context) {
   if (started.code == OcfExitCode::success) {
     // One that has run before is left to the monitor, as by the script.
     return was_running ? started : wait_for_page(context, target);
-  }
-  if (target.distribution != nullptr) {
-    const auto [program, option] = target.distribution->config_test;
-    const auto test = process::run_program({program, option}, systemd::own_deadline(context));
-    if (test && test->code != 0) {
-      return ActionResult::misconfigured(started.reason);
-    }
   }
   return started;
 }

@@ -194,7 +194,8 @@ class EthmonitorAgent final : public agent::ResourceAgent {
     }
     return ::if_nametoindex(interface(context).c_str()) != 0
                ? ActionResult::ok()
-               : ActionResult::misconfigured("interface " + interface(context) + " does not exist");
+               : ActionResult{agent::OcfExitCode::err_args,
+                              "interface " + interface(context) + " does not exist"};
   }
 
   agent::WatchStart watch(const ActionContext& context, const agent::Watcher& watcher) override {

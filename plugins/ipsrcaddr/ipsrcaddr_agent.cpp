@@ -247,8 +247,10 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       return failed(link.error());
     }
     if ((link->flags & IFF_LOOPBACK) != 0) {
-      return context.refuse("IP address [" + wanted.text() +
-                            "] is served by loopback, thus can not be preferred source address");
+      return context.refuse(
+          {OcfExitCode::err_args,
+           "IP address [" + wanted.text() +
+               "] is served by loopback, thus can not be preferred source address"});
     }
     target.link = found->link;
     return std::nullopt;

@@ -104,7 +104,9 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   if (const std::string_view table = context.parameter("table"); !table.empty()) {
     const auto number = netlink::table_number(table);
     if (!number) {
-      return context.refuse("table [" + std::string(table) + "] is not a known routing table");
+      // Each node has its own list of names.
+      return context.refuse({agent::OcfExitCode::err_args,
+                             "table [" + std::string(table) + "] is not a known routing table"});
     }
     const bool is_plain = *number != RT_TABLE_UNSPEC && *number != RT_TABLE_LOCAL &&
                           (!settings.is_default || *number == RT_TABLE_MAIN);

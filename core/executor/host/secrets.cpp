@@ -45,7 +45,7 @@ executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame, const Action
     } else if (frame.action != "stop") {
       executor::EndedFrame ended;
       ended.id = frame.id;
-      ended.exit_code = static_cast<std::int32_t>(agent::OcfExitCode::err_configured);
+      ended.exit_code = static_cast<std::int32_t>(agent::OcfExitCode::err_installed);
       ended.reason = "this node does not have the secret " + name + ": " + secret.error().context;
       return ended;
     }

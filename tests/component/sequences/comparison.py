@@ -46,6 +46,8 @@ COMMON = [
                lambda d: (d.is_of("validate-all") or not d.has_started and not d.is_of("probe", "stop"))
                and d.answers(NOT_CONFIGURED, FAILED, BAD_ARGUMENTS, NOT_INSTALLED, NOT_RUNNING,
                              *([OK] if d.is_of("validate-all") else []))),
+    Difference("If the cause of an error can differ between nodes, the exit code is not 6",
+               lambda d: d.answers(BAD_ARGUMENTS, NOT_CONFIGURED) or d.has("configuration broken") and d.answers(FAILED, NOT_CONFIGURED)),
 ]
 
 
