@@ -150,13 +150,17 @@ TEST_F(ScriptServices, ReportsTheSignalThatTerminatedTheScript) {
   EXPECT_FALSE(host::process_of_pid_file(directory_ + "/S.worker"));
 }
 
-TEST_F(ScriptServices, StillReportsExitsInACrashLoop) {
-  for (int round = 0; round < 3; ++round) {
-    start_and_monitor();
-    kill_and_await_hint(process("master"));
-    ASSERT_EQ(monitor().exit_code, 7);
-    ASSERT_EQ(act("stop").exit_code, 0);
-  }
+TEST_F(ScriptServices, LeavesTimeForAStartAfterAnOrderlyExit) {
+  parameters_["pid"] = directory_ + "/S.master";
+  start_and_monitor();
+  restart_daemon();  // The start is not recent for the new agent host.
+  ASSERT_EQ(monitor().exit_code, 0);
+  const host::ProcessId master = process("master");
+  std::filesystem::remove(directory_ + "/S.master");
+  kill(master);
+  EXPECT_EQ(act("validate-all").exit_code, 3);  // A hint without a pause would precede this result.
+  EXPECT_EQ(hints_, 0);
+  run_until([this] { return hints_ > 0; });
 }
 
 TEST_F(Leftovers, AreTerminatedAfterAFailureButASharedDaemonIsNot) {
@@ -233,14 +237,6 @@ TEST(ServiceRecord, SparesRootsTheirDescendantsAndOlderProcesses) {
   };
   EXPECT_THAT(host::leftovers_among(members, record, dead),
               testing::ElementsAre(members[0].id, members[1].id, members[7].id));
-}
-
-TEST(ServiceRecord, PausesLongerAfterEachQuickFailureUpToTheInterval) {
-  std::vector<long> pauses;
-  for (const int failures : {0, 1, 2, 3, 4, 7, 1000}) {
-    pauses.push_back(host::crash_loop_pause(failures, Duration{30'000}).count());
-  }
-  EXPECT_THAT(pauses, testing::ElementsAre(0, 0, 1'000, 2'000, 4'000, 30'000, 30'000));
 }
 
 TEST(ServiceRecord, ReadsFormatVersion1) {

@@ -21,10 +21,10 @@ bool is_affordable(const UniqueFd& descriptor) {
 
 }  // namespace
 
-ExitWatch::ExitWatch(WatchLoop& loop, const std::vector<ProcessId>& processes,
-                     std::chrono::steady_clock::time_point not_before, std::function<void()> exited)
+ExitWatch::ExitWatch(WatchLoop& loop, const std::vector<ProcessId>& processes, Pause pause,
+                     std::function<void()> exited)
     : loop_(loop),
-      not_before_(not_before),
+      pause_(std::move(pause)),
       exited_(std::move(exited)),
       epoll_(::epoll_create1(EPOLL_CLOEXEC)) {
   if (processes.empty() || !is_affordable(epoll_)) {
@@ -38,11 +38,6 @@ ExitWatch::ExitWatch(WatchLoop& loop, const std::vector<ProcessId>& processes,
     } else if (!find_process(processes[i])) {
       add(UniqueFd(::eventfd(1, EFD_CLOEXEC)));  // It is readable, like the pidfd would be.
     }
-  }
-  if (std::chrono::steady_clock::now() < not_before_) {
-    UniqueFd timer(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC));
-    timer_ = timer.get();
-    add(std::move(timer));
   }
   registration_ = loop_.add(
       epoll_.get(), [](void* self) { static_cast<ExitWatch*>(self)->on_ready(); }, this);
@@ -61,13 +56,16 @@ void ExitWatch::add(UniqueFd descriptor) {
   descriptors_.push_back(std::move(descriptor));
 }
 
-void ExitWatch::arm_timer() const {
-  const auto since_boot = not_before_.time_since_epoch();
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(since_boot);
-  itimerspec when{};
-  when.it_value = {.tv_sec = seconds.count(),
-                   .tv_nsec = std::chrono::nanoseconds(since_boot - seconds).count()};
-  ::timerfd_settime(timer_, TFD_TIMER_ABSTIME, &when, nullptr);
+void ExitWatch::begin_pause() {
+  const std::chrono::seconds pause = pause_();
+  due_ = std::chrono::steady_clock::now();
+  UniqueFd timer(pause.count() > 0 ? ::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC) : -1);
+  const itimerspec when{.it_interval = {}, .it_value = {.tv_sec = pause.count(), .tv_nsec = 0}};
+  if (!timer || ::timerfd_settime(timer.get(), 0, &when, nullptr) != 0) {
+    return;
+  }
+  *due_ += pause;
+  add(std::move(timer));
 }
 
 void ExitWatch::on_ready() {
@@ -75,9 +73,10 @@ void ExitWatch::on_ready() {
   if (::epoll_wait(epoll_.get(), &event, 1, 0) != 1) {
     return;
   }
-  if (timer_ >= 0 && std::chrono::steady_clock::now() < not_before_) {
-    arm_timer();
-  } else if (!std::exchange(has_reported_, true)) {
+  if (!due_) {
+    begin_pause();
+  }
+  if (std::chrono::steady_clock::now() >= *due_ && !std::exchange(has_reported_, true)) {
     exited_();
   }
 }

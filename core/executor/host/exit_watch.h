@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "core/executor/host/process_table.h"
@@ -16,10 +17,12 @@ class ExitWatch {
  public:
   static constexpr std::size_t kMaxProcesses = 8;
 
-  /// Calls `exited` once, from any thread, and not before `not_before`. A process that no longer
-  /// exists counts as an exit. Only the first kMaxProcesses are watched.
-  ExitWatch(WatchLoop& loop, const std::vector<ProcessId>& processes,
-            std::chrono::steady_clock::time_point not_before, std::function<void()> exited);
+  using Pause = std::function<std::chrono::seconds()>;
+
+  /// At the first exit, calls `pause`, and after that time `exited`, each once and from any thread.
+  /// A process that no longer exists counts as an exit. Only the first kMaxProcesses are watched.
+  ExitWatch(WatchLoop& loop, const std::vector<ProcessId>& processes, Pause pause,
+            std::function<void()> exited);
   ~ExitWatch();
   ExitWatch(const ExitWatch&) = delete;
   ExitWatch& operator=(const ExitWatch&) = delete;
@@ -29,14 +32,14 @@ class ExitWatch {
 
  private:
   void add(UniqueFd descriptor);
-  void arm_timer() const;
+  void begin_pause();
   void on_ready();
 
   WatchLoop& loop_;
-  std::chrono::steady_clock::time_point not_before_;
+  Pause pause_;
+  std::optional<std::chrono::steady_clock::time_point> due_;  ///< set at the first exit
   std::function<void()> exited_;
   UniqueFd epoll_;  ///< holds all descriptors, each for one event
-  int timer_ = -1;
   std::vector<UniqueFd> descriptors_;
   bool has_reported_ = false;
   void* registration_ = nullptr;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -23,8 +24,10 @@ using SteadyClock = std::chrono::steady_clock;
 
 constexpr std::size_t kMaxRecordFile = 65'536;
 constexpr std::size_t kMaxCgroups = 16;
-/// A failure that follows a start more closely than this counts as part of a crash loop.
-constexpr Duration kStableAfter{10'000};
+/// The time that an administrator has between the stop and the start of a daemon, as with a unit.
+constexpr std::chrono::seconds kPauseAfterOrderlyExit{5};
+/// An exit that follows the start more closely is reported at once, because a start must hold.
+constexpr Duration kStableAfter{2'500};
 /// The number of extra monitors while a root is a zombie, which `kill -0` reports as running.
 constexpr int kZombieChecks = 8;
 /// The time beyond the action's timeout for terminating leftovers. mainstayd allows 3 s.
@@ -44,6 +47,10 @@ bool reports_running(const ocf::ShellOutcome& outcome) {
   const agent::OcfExitCode code = outcome.result.code;
   return code == success || code == running_promoted || code == degraded ||
          code == degraded_promoted;
+}
+
+bool exists(const std::string& file) {
+  return ::access(file.c_str(), F_OK) == 0;
 }
 
 bool is_alive(const Root& root) {
@@ -151,7 +158,6 @@ struct ScriptServices::Service {
   // Only the resource's current action uses these.
   ServiceRecord record;
   SteadyClock::time_point started_at;
-  int quick_failures = 0;
   int zombie_checks = 0;
 
   std::mutex mutex;  ///< for the member below
@@ -200,7 +206,7 @@ ScriptServices::Outcome ScriptServices::run(const agent::AgentCall& call,
   if (service->record != before) {
     save(*service);
   }
-  if (service->record == ServiceRecord{} && service->quick_failures == 0) {
+  if (service->record == ServiceRecord{}) {
     const std::lock_guard lock(mutex_);
     services_.erase(call.resource);
   }
@@ -253,11 +259,7 @@ ScriptServices::Outcome ScriptServices::monitor(Service& service, const agent::A
   const bool has_zombie = std::ranges::any_of(record.roots, is_unreaped);
   Outcome outcome{script({})};
   if (!reports_running(outcome.script)) {
-    if (!record.roots.empty() && !std::exchange(record.has_failed, true)) {
-      const Duration limit = kStableAfter + crash_loop_pause(service.quick_failures, call.interval);
-      service.quick_failures =
-          SteadyClock::now() < service.started_at + limit ? service.quick_failures + 1 : 0;
-    }
+    record.has_failed = record.has_failed || !record.roots.empty();
     return outcome;
   }
   if (has_zombie && !call.is_probe() && ++service.zombie_checks <= kZombieChecks) {
@@ -268,18 +270,24 @@ ScriptServices::Outcome ScriptServices::monitor(Service& service, const agent::A
   service.zombie_checks = 0;
   record = std::move(current);
   add_pid_file_roots(record);
-  outcome.is_watched = !call.is_probe() && watch(service, call.interval);
+  outcome.is_watched = !call.is_probe() && watch(service);
   return outcome;
 }
 
-bool ScriptServices::watch(Service& service, Duration interval) {
+bool ScriptServices::watch(Service& service) {
   std::vector<ProcessId> roots;
   for (const Root& root : service.record.roots) {
     roots.push_back(root.id);
   }
-  const auto not_before = service.started_at + crash_loop_pause(service.quick_failures, interval);
+  // A daemon that crashes leaves its PID file. One that is stopped in order removes it.
+  std::vector<std::string> files;
+  std::ranges::copy_if(service.record.pid_files, std::back_inserter(files), exists);
+  auto pause = [files = std::move(files), stable = service.started_at + kStableAfter] {
+    const bool is_orderly = SteadyClock::now() >= stable && !std::ranges::all_of(files, exists);
+    return is_orderly ? kPauseAfterOrderlyExit : std::chrono::seconds(0);
+  };
   auto made = std::make_unique<ExitWatch>(
-      loop_, roots, not_before, [this, resource = service.resource] { changed_(resource); });
+      loop_, roots, std::move(pause), [this, resource = service.resource] { changed_(resource); });
   const bool is_active = made->is_active();
   service.set_watch(std::move(made));
   return is_active;

@@ -47,7 +47,7 @@ class ScriptServices {
                           const Script& script) const;
   ocf::ShellOutcome run_below_subreaper(Service& service, const Script& script) const;
   Outcome monitor(Service& service, const agent::AgentCall& call, const Script& script);
-  bool watch(Service& service, Duration interval);
+  bool watch(Service& service);
   std::string cgroup_for(const std::string& resource) const;
   void save(const Service& service) const;
 

@@ -11,8 +11,6 @@ namespace mainstay::executor::host {
 namespace {
 
 constexpr std::size_t kMaxPidFiles = 4;
-constexpr int kFreeFailures = 2;
-constexpr Duration kFirstPause{1'000};
 
 }  // namespace
 
@@ -91,13 +89,6 @@ std::vector<std::string> pid_files_of(const agent::AgentCall& call, const agent:
     }
   }
   return files;
-}
-
-Duration crash_loop_pause(int quick_failures, Duration interval) {
-  if (quick_failures < kFreeFailures) {
-    return Duration{0};
-  }
-  return std::min(interval, kFirstPause * (1 << std::min(quick_failures - kFreeFailures, 16)));
 }
 
 std::string record_text(const ServiceRecord& record) {

@@ -49,10 +49,6 @@ std::vector<ProcessId> leftovers_among(const std::vector<ProcessEntry>& members,
 /// null.
 std::vector<std::string> pid_files_of(const agent::AgentCall& call, const agent::AgentInfo* agent);
 
-/// How long after a start the exit of a root is reported at the earliest, after `quick_failures`
-/// consecutive failures that each followed a start closely. It is at most `interval`.
-Duration crash_loop_pause(int quick_failures, Duration interval);
-
 /// Format version 1: one JSON object.
 std::string record_text(const ServiceRecord& record);
 Result<ServiceRecord> parse_record(std::string_view text);
