@@ -44,8 +44,7 @@ bool concerns(const Interest& interest, const Change& change) {
     if (!interest.link_name.empty() && interest.link_name == link->link.name) {
       return true;
     }
-    return interest.link == link->link.index &&
-           (link->gone || (interest.check_link_status && is_down(link->link)));
+    return interest.link == link->link.index && (link->gone || interest.check_link_status);
   }
   return true;
 }

@@ -136,7 +136,8 @@ class Output {
   abi::ActionOutput* get() { return &output_; }
   ActionResult result() {
     reason_.back() = '\0';
-    return {static_cast<OcfExitCode>(output_.exit_code), first_line(reason_.data())};
+    return {static_cast<OcfExitCode>(output_.exit_code), first_line(reason_.data()),
+            static_cast<FailureKind>(output_.failure_kind)};
   }
 
  private:

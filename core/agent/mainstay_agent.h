@@ -48,6 +48,10 @@ namespace mainstay::agent {
 struct ActionResult {
   OcfExitCode code = OcfExitCode::success;
   std::string reason;
+  FailureKind kind = FailureKind::ordinary;
+
+  /// The same failure, of another kind: `ActionResult::failed(why).as(FailureKind::outage)`.
+  ActionResult as(FailureKind other) const { return {code, reason, other}; }
 
   static ActionResult ok() { return {}; }
   /// The result of a monitor that finds the resource running in the promoted role.
@@ -245,6 +249,9 @@ class ResourceAgent {
   /// success, not_running, or what is wrong. Depth: ActionContext::check_level.
   virtual ActionResult monitor(const ActionContext&) = 0;
   virtual ActionResult validate_all(const ActionContext&) { return {}; }
+  /// Whether this node has what a start requires, such as a link or a device. The resource is not
+  /// active here. The cluster calls this about once a second during an outage, so it must not wait.
+  virtual ActionResult check_node(const ActionContext& context) { return validate_all(context); }
   virtual ActionResult promote(const ActionContext&) { return ActionResult::unimplemented(); }
   virtual ActionResult demote(const ActionContext&) { return ActionResult::unimplemented(); }
   virtual ActionResult notify(const ActionContext&) { return ActionResult::unimplemented(); }
@@ -332,6 +339,9 @@ inline ActionResult dispatch(ResourceAgent& agent, const ActionContext& context)
       {"off", &ResourceAgent::power_off},
       {"on", &ResourceAgent::power_on},
   }};
+  if (context.action() == "validate-all" && context.meta(kNodeCheck)) {
+    return agent.check_node(context);
+  }
   for (const auto& [name, method] : kMethods) {
     if (name == context.action()) {
       return (agent.*method)(context);
@@ -372,6 +382,9 @@ void run(void* agent, const abi::ActionInput* input, abi::ActionOutput* output) 
     const ActionContext context(*input, Record);
     const ActionResult result = dispatch(*static_cast<ResourceAgent*>(agent), context);
     put(output, result.code, result.reason);
+    if (output->size > offsetof(abi::ActionOutput, failure_kind)) {
+      output->failure_kind = static_cast<std::int32_t>(result.kind);
+    }
   });
 }
 

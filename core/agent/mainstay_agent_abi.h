@@ -24,6 +24,22 @@ enum class OcfExitCode : std::int32_t {
   degraded_promoted = 191,
 };
 
+/// What a failed action reveals besides its exit code. Other cluster managers ignore it.
+enum class FailureKind : std::int32_t {
+  ordinary = 0,
+  /// The node lacks something that may return, such as a device. The cluster clears the failure
+  /// when the node check succeeds.
+  outage = 1,
+  /// The resource is active and intact, but useless while the node lacks something, such as a link.
+  /// The cluster counts no failure, and moves the resource only to a node that passes the check.
+  impaired = 2,
+  /// A stop must not be repeated, because the node must be fenced without delay.
+  final = 3,
+};
+
+/// The meta attribute that makes a validate-all a node check.
+inline constexpr const char* kNodeCheck = "mainstay-node-check";
+
 enum class ParameterType : std::int32_t { string = 0, integer = 1, boolean = 2, time = 3 };
 
 enum class LogSeverity : std::int32_t { error = 3, warning = 4, notice = 5, info = 6, debug = 7 };
@@ -108,6 +124,8 @@ struct ActionOutput {
   std::int32_t exit_code;
   char* reason;
   std::uint64_t reason_capacity;
+  // Added later: beyond `size` in older hosts.
+  std::int32_t failure_kind = 0;  ///< a FailureKind
 };
 
 /// What a watch is given to tell the host of changes, and to wait for them. Every function may be

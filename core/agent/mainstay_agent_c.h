@@ -43,6 +43,14 @@ enum mainstay_exit_code {
   MAINSTAY_DEGRADED_PROMOTED = 191
 };
 
+/// See FailureKind in <mainstay/agent_abi.h>.
+enum mainstay_failure_kind {
+  MAINSTAY_FAILURE_ORDINARY = 0,
+  MAINSTAY_FAILURE_OUTAGE = 1,
+  MAINSTAY_FAILURE_IMPAIRED = 2,
+  MAINSTAY_FAILURE_FINAL = 3
+};
+
 enum mainstay_parameter_type {
   MAINSTAY_TYPE_STRING = 0,
   MAINSTAY_TYPE_INTEGER = 1,
@@ -128,6 +136,7 @@ struct mainstay_action_output {
   int32_t exit_code;  ///< a mainstay_exit_code
   char* reason;
   uint64_t reason_capacity;
+  int32_t failure_kind;  ///< a mainstay_failure_kind. Older agent hosts lack the field.
 };
 
 /// A watch must copy this structure to keep it. Any thread may call its functions.

@@ -3,6 +3,7 @@
 #include "core/cib/query.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string_view>
 #include <unordered_set>
 
@@ -226,6 +227,36 @@ Edit history_removal(const std::string& node, const std::string& resource) {
                             resource)};
 }
 
+Edit attribute_removal(const std::string& node, const std::string& name) {
+  return {.kind = Edit::Kind::remove_all,
+          .path = formatted("/cib/status/node_state[@uname='{}']//nvpair[@name='{}']", node, name)};
+}
+
+Change failure_removal(const Document& document, const std::string& node,
+                       const std::string& resource, const std::string& operation) {
+  const std::string key = resource + "#" + (operation.empty() ? "" : operation + "_");
+  const std::string count = "fail-count-" + key;
+  const std::string time = "last-failure-" + key;
+  Change change;
+  const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
+  for (const pugi::xml_node set : state.child("transient_attributes").children()) {
+    for (const pugi::xml_node pair : set.children("nvpair")) {
+      if (const std::string_view name = pair.attribute("name").value();
+          name.starts_with(count) || name.starts_with(time)) {
+        change.push_back(attribute_removal(node, std::string(name)));
+      }
+    }
+  }
+  return change;
+}
+
+Duration start_duration(const Document& document, const std::string& node,
+                        const std::string& resource) {
+  const pugi::xml_node start = find_history(TreeAccess::of(document), node, resource)
+                                   .find_child_by_attribute("operation", "start");
+  return Duration{std::max(start.attribute("exec-time").as_int(), 0)};
+}
+
 Change forget_not_installed(const Document& document, const std::string& node) {
   Change change;
   const pugi::xml_node histories = histories_of(document, node);
@@ -239,17 +270,7 @@ Change forget_not_installed(const Document& document, const std::string& node) {
     }
     const std::string id = history.attribute("id").value();
     change.push_back(history_removal(node, id));
-    histories.parent().parent().find_node([&](const pugi::xml_node& pair) {
-      const std::string name = pair.attribute("name").value();
-      if (name.starts_with("fail-count-" + id + "#") ||
-          name.starts_with("last-failure-" + id + "#")) {
-        change.push_back(
-            {.kind = Edit::Kind::remove_all,
-             .path =
-                 formatted("/cib/status/node_state[@uname='{}']//nvpair[@name='{}']", node, name)});
-      }
-      return false;
-    });
+    std::ranges::move(failure_removal(document, node, id), std::back_inserter(change));
   }
   return change;
 }

@@ -76,6 +76,18 @@ std::vector<std::string> failed_stops(const Document& document, const std::strin
 /// Erases the history of the resource on that node, so that the cluster probes it there again.
 Edit history_removal(const std::string& node, const std::string& resource);
 
+/// Removes a transient attribute of that node, if it has it.
+Edit attribute_removal(const std::string& node, const std::string& name);
+
+/// Removes the fail counts and failure times of the resource on that node. With an `operation`,
+/// only those of that one.
+Change failure_removal(const Document& document, const std::string& node,
+                       const std::string& resource, const std::string& operation = "");
+
+/// How long the last start of the resource took on that node; 0 if the history does not show it.
+Duration start_duration(const Document& document, const std::string& node,
+                        const std::string& resource);
+
 /// Makes the cluster look again at what could not be looked at or started on that node because its
 /// agent, its unit or what these need was not installed. Empty: there is nothing of that kind.
 Change forget_not_installed(const Document& document, const std::string& node);

@@ -7,7 +7,8 @@ mainstay_library(controller
     replica/evidence.cpp replica/fencing_records.cpp replica/operation_records.cpp replica/remote_nodes.cpp replica/replica.cpp
     replica/snapshot.cpp
     context/context.cpp context/history.cpp context/inbox.cpp context/sync_round.cpp
-    local/attribute_sender.cpp local/latency.cpp local/local_operations.cpp local/own_attributes.cpp local/packed_action.cpp
+    local/attribute_sender.cpp local/early_failures.cpp local/latency.cpp local/local_operations.cpp
+    local/own_attributes.cpp local/packed_action.cpp
     quorum/authority.cpp quorum/contact.cpp quorum/votes.cpp
     storage/configuration_storage.cpp storage/durability.cpp storage/live_migrations.cpp storage/predecessor.cpp
     storage/restart_recorder.cpp
@@ -16,7 +17,8 @@ mainstay_library(controller
     transition/probe_order.cpp transition/real_planner.cpp transition/transition.cpp transition/unseen_order.cpp
     fencing/fencing_coordinator.cpp
     remote/remote_deadlines.cpp remote/remote_policy.cpp remote/remote_sessions.cpp remote/remote_supervisor.cpp
-    dc/announcements.cpp dc/background_plan.cpp dc/designated_controller.cpp
+    dc/announcements.cpp dc/background_plan.cpp dc/designated_controller.cpp dc/outages.cpp dc/setback_review.cpp
+    dc/start_retries.cpp
     departure/departure.cpp departure/watchdog_notice.cpp
     join/join.cpp
     handlers/action_handler.cpp handlers/attribute_handler.cpp handlers/change_handler.cpp handlers/fencing_handler.cpp

@@ -199,6 +199,7 @@ void Controller::State::fire(std::uint64_t timer) {
     case Timer::fence_deadline:
     case Timer::dampening:
     case Timer::answer_deadline:
+    case Timer::setbacks:
       break;  // settle() looks what is due
     case Timer::recheck:
       fencer_.end_pauses();

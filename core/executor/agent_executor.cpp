@@ -466,25 +466,34 @@ class AgentExecutor::Engine {
       send_to(kFenceHost, job);
       return;
     }
-    if (auto next = started_.after_adoption(job->request, verdict.status, verdict.exit_code)) {
+    // An impaired resource is active, whatever its exit code is.
+    const auto finding = [&verdict] {
+      return verdict.failure_kind == model::FailureKind::impaired ? model::kOcfOk
+                                                                  : verdict.exit_code;
+    };
+    if (job->request.action != "start" && job->request.action != "monitor") {
+      verdict.failure_kind = model::FailureKind::ordinary;
+    }
+    if (auto next = started_.after_adoption(job->request, verdict.status, finding())) {
       job->request = std::move(*next);
       job->request.agent = job->agent;
       activate(job);
       return;
     }
-    if (std::string doubt = started_.doubt(job->request, verdict.status, verdict.exit_code);
+    if (std::string doubt = started_.doubt(job->request, verdict.status, finding());
         !doubt.empty()) {
       verdict.status = model::OperationStatus::done;
       verdict.exit_code = model::kOcfErrGeneric;
+      verdict.failure_kind = model::FailureKind::ordinary;
       verdict.reason = verdict.reason.empty() ? std::move(doubt) : doubt + ": " + verdict.reason;
     }
     if (job->asked && !job->asked->agent.type.empty() &&
-        StartedResources::is_over(job->request, verdict.status, verdict.exit_code)) {
+        StartedResources::is_over(job->request, verdict.status, finding())) {
       look_again(job);
       return;
     }
     job->request.agent = job->agent;
-    started_.ended(job->request, verdict.status, verdict.exit_code);
+    started_.ended(job->request, verdict.status, finding());
     jobs_.erase(job->request.call_id);
     if (verdict.kinds && (kinds_.size() < kMaxAgents || kinds_.contains(job->agent))) {
       kinds_[job->agent] = std::make_shared<const model::ParameterKinds>(*verdict.kinds);
@@ -534,6 +543,7 @@ class AgentExecutor::Engine {
     outcome.status = verdict.status;
     outcome.exit_reason = std::move(verdict.reason);
     outcome.watched = verdict.watched;
+    outcome.failure_kind = verdict.failure_kind;
     if (const auto told = kinds_.find(job->agent); told != kinds_.end()) {
       outcome.kinds = told->second;
     }

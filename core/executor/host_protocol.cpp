@@ -76,7 +76,7 @@ template <class Codec>
 void fields(Codec& codec, EndedFrame& frame) {
   codec(frame.id);
   wide(codec, frame.ending, frame.exit_code, frame.watched, frame.exhausted);
-  codec.require(frame.ending >= Ending::done && frame.ending <= Ending::declined,
+  codec.require(frame.ending >= Ending::done && frame.ending <= Ending::impaired,
                 "unknown completion status");
   codec.require(frame.exit_code >= 0, "a number is out of range");
   short_text(codec, frame.reason);

@@ -33,8 +33,8 @@ inline constexpr std::size_t kMaxReason = 1024;
 inline constexpr std::size_t kMaxReportLines = 10;
 /// Changes with every change of a frame. The daemon says which it speaks (--protocol), and the host
 /// keeps to it; the first release says nothing.
-/// 6: EndedFrame has kinds. 7: CancelFrame and ReportFrame.
-inline constexpr std::uint64_t kProtocol = 7;
+/// 6: EndedFrame has kinds. 7: CancelFrame and ReportFrame. 8: Ending::outage and impaired.
+inline constexpr std::uint64_t kProtocol = 8;
 inline constexpr std::uint64_t kFirstProtocol = 5;
 
 /// Run an action. `id` is the connection's; it comes back in every answer about it.
@@ -67,7 +67,15 @@ struct SpawnedFrame {
   bool operator==(const SpawnedFrame&) const = default;
 };
 
-enum class Ending { done = 0, timed_out = 1, not_started = 2, declined = 3 };
+/// The last two are `done`, with that agent::FailureKind.
+enum class Ending {
+  done = 0,
+  timed_out = 1,
+  not_started = 2,
+  declined = 3,
+  outage = 4,
+  impaired = 5
+};
 
 struct EndedFrame {
   std::uint64_t id = 0;

@@ -270,6 +270,10 @@ void HostSlot::on_ended(const EndedFrame& frame) {
                      (frame.reason.empty() ? "" : " (" + frame.reason + ")");
   } else if (frame.ending == Ending::declined) {
     verdict.declined = true;
+  } else if (frame.ending == Ending::outage) {
+    verdict.failure_kind = model::FailureKind::outage;
+  } else if (frame.ending == Ending::impaired) {
+    verdict.failure_kind = model::FailureKind::impaired;
   }
   finish(job, std::move(verdict));
   if (frame.exhausted) {

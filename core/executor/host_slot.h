@@ -27,6 +27,7 @@ struct Verdict {
   bool watched = false;   ///< a recurring monitor: the host will tell of changes
   std::optional<model::ParameterKinds> kinds = std::nullopt;
   std::optional<Offence> offence = std::nullopt;  ///< it has ended its host
+  model::FailureKind failure_kind = model::FailureKind::ordinary;
 };
 
 class HostSlot {

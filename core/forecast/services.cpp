@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/format.h"
+#include "core/model/setback.h"
 
 namespace mainstay::forecast {
 namespace {
@@ -89,7 +90,10 @@ InstanceState state_of(const ClusterState& state, const Resource& instance) {
       })) {
     return InstanceState::lost;
   }
-  if (instance.failed && !instance.failure_ignored) {
+  const std::string outage = model::outage_attribute(instance.unique ? instance.id : instance.base);
+  if ((instance.failed && !instance.failure_ignored) ||
+      state.nodes[static_cast<std::size_t>(instance.running_on.front())].attributes.contains(
+          outage)) {
     return InstanceState::failed;
   }
   if (instance.start_pending) {

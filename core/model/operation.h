@@ -71,6 +71,7 @@ struct ActionOutcome {
   /// Where that is not what was asked for: what runs was started as something else.
   std::optional<RunAs> run_as = {};
   std::shared_ptr<const ParameterKinds> kinds = {};  ///< null: the agent has not told
+  FailureKind failure_kind = FailureKind::ordinary;
 };
 
 }  // namespace mainstay::model

@@ -19,6 +19,8 @@ enum class OperationStatus {
   not_installed = 7,
 };
 
+using agent::FailureKind;
+
 inline constexpr int kOpDone = static_cast<int>(OperationStatus::done);
 inline constexpr int kOpCancelled = static_cast<int>(OperationStatus::cancelled);
 inline constexpr int kOpError = static_cast<int>(OperationStatus::error);

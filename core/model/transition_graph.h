@@ -11,6 +11,7 @@
 #include "core/model/agent_name.h"
 #include "core/model/decision.h"
 #include "core/model/reason.h"
+#include "core/model/setback.h"
 #include "core/model/values.h"
 
 namespace mainstay::model {
@@ -58,6 +59,7 @@ struct TransitionGraph {
   /// When the same input would be decided differently only because time passed (rules,
   /// failure-timeout, …).
   std::optional<WallTime> recheck_at;
+  Setbacks setbacks = {};  ///< set only by the planner of the DC
   bool operator==(const TransitionGraph&) const = default;
 };
 

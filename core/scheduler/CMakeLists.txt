@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_library(scheduler
   SOURCES
-    schedule.cpp simulator.cpp
+    schedule.cpp setbacks.cpp simulator.cpp
     read/bundles.cpp read/clock.cpp read/clones.cpp read/colocations.cpp read/constraints.cpp read/date.cpp
     read/digests.cpp read/fail_count.cpp read/failure_policy.cpp read/fenceable.cpp read/history_entry.cpp
     read/history_expiry.cpp read/history_finish.cpp read/history_migration.cpp read/history_owner.cpp

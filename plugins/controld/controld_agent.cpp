@@ -217,7 +217,9 @@ class ControldAgent final : public agent::ResourceAgent {
           "(dlm_tool ls)");
     }
     const ActionResult state = without_daemon();
-    return state.code == OcfExitCode::not_running ? ActionResult::ok() : state;
+    // The lockspaces block the other nodes until this one is fenced.
+    return state.code == OcfExitCode::not_running ? ActionResult::ok()
+                                                  : state.as(agent::FailureKind::final);
   }
 
   ActionResult monitor(const ActionContext& context) override {

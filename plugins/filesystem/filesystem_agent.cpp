@@ -86,6 +86,12 @@ ActionResult half_stopped(const Mount& mount) {
   return ActionResult::failed("an unfinished stop has moved the filesystem to " + mount.target);
 }
 
+ActionResult without_device(const Settings& settings) {
+  return ActionResult::not_installed("Couldn't find device [" + settings.device +
+                                     "]. Expected a block device")
+      .as(agent::FailureKind::outage);
+}
+
 }  // namespace
 
 std::variant<FilesystemAgent::Target, ActionResult> FilesystemAgent::prepare(
@@ -114,7 +120,10 @@ std::variant<FilesystemAgent::Target, ActionResult> FilesystemAgent::prepare(
   }
   if (target.mount_point == "/" &&
       context.action() != "validate-all") {  // A stop would end every process.
-    return context.refuse("the cluster cannot manage the root filesystem");
+    // A link may lead there on this node only.
+    return context.refuse(
+        {settings.directory == "/" ? OcfExitCode::err_configured : OcfExitCode::err_args,
+         "the cluster cannot manage the root filesystem"});
   }
   if (settings.moves_before_unmount && !target.mount_point.empty()) {
     target.hidden_point = target.mount_point;
@@ -205,8 +214,7 @@ ActionResult FilesystemAgent::find_device(const ActionContext& context, Target& 
   if (is_block_device(target.device)) {
     return ActionResult::ok();
   }
-  return ActionResult::not_installed("Couldn't find device [" + target.settings.device +
-                                     "]. Expected a block device");
+  return without_device(target.settings);
 }
 
 ActionResult FilesystemAgent::check_filesystem(const ActionContext& context, const Target& target) {
@@ -264,8 +272,8 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
     context.log(LogSeverity::warning, verdict.warning);
   }
   if (!below(*mounts, target.mount_point).empty()) {
-    return ActionResult::misconfigured("There is one or more mounts mounted under " +
-                                       settings.directory + ".");
+    return {OcfExitCode::err_args,
+            "There is one or more mounts mounted under " + settings.directory + "."};
   }
   if (const Mount* there = find_at(*mounts, own != nullptr ? own->target : target.mount_point)) {
     // The same UUID or label is enough for a stop to unmount it, but it may be a snapshot.
@@ -478,7 +486,8 @@ ActionResult FilesystemAgent::stop(const ActionContext& context) {
     target.known = KnownMount::of(*own, true);
     MountRecord(context, target.settings).write(*target.known);
     if (const Status released = release_all(context, target.settings, *mounts, *own); !released) {
-      return ActionResult::failed(released.error().context);
+      return ActionResult::failed(released.error().context)
+          .as(target.settings.fast_stop ? agent::FailureKind::final : agent::FailureKind::ordinary);
     }
   }
   if (const Status released = release_detached(context, target); !released) {
@@ -561,6 +570,17 @@ ActionResult FilesystemAgent::validate_all(const ActionContext& context) {
   auto prepared = prepare(context);
   const auto* result = std::get_if<ActionResult>(&prepared);
   return result != nullptr ? *result : ActionResult::ok();
+}
+
+ActionResult FilesystemAgent::check_node(const ActionContext& context) {
+  auto prepared = prepare(context);
+  if (auto* result = std::get_if<ActionResult>(&prepared)) {
+    return *result;
+  }
+  const auto& target = std::get<Target>(prepared);
+  return target.on_device && target.device != "/dev/null" && !is_block_device(target.device)
+             ? without_device(target.settings)
+             : ActionResult::ok();
 }
 
 agent::WatchStart FilesystemAgent::watch(const ActionContext& context,

@@ -24,6 +24,7 @@ namespace {
 
 using agent::ActionContext;
 using agent::ActionResult;
+using agent::FailureKind;
 using agent::LogSeverity;
 using agent::OcfExitCode;
 using netlink::Family;
@@ -230,8 +231,10 @@ std::optional<ActionResult> Ipaddr2Agent::choose_label(const ActionContext& cont
   if (target.label.size() <= kLongestLabel || !context.judges_parameters()) {
     return std::nullopt;
   }
-  return ActionResult::misconfigured("Interface label [" + target.label +
-                                     "] exceeds maximum character limit of 15");
+  // Without `nic`, another node may select an interface with a shorter name.
+  return ActionResult{
+      settings.nic.empty() ? OcfExitCode::err_args : OcfExitCode::err_configured,
+      "Interface label [" + target.label + "] exceeds maximum character limit of 15"};
 }
 
 std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
@@ -439,16 +442,22 @@ ActionResult Ipaddr2Agent::add(const ActionContext& context, Target& target) {
     if (*now_served == Served::ok) {
       break;
     }
-    if (*now_served != Served::down || left <= milliseconds(0)) {
-      return ActionResult::failed(
-          what + (*now_served == Served::down
-                      ? ": the interface is down"
-                      : ": the address is missing from the interface after it was added"));
+    if (*now_served != Served::down) {
+      return ActionResult::failed(what +
+                                  ": the address is missing from the interface after it was added");
+    }
+    if (left <= milliseconds(0)) {
+      return without_link(OcfExitCode::err_generic, *target.link);
     }
     (*watch)->wait(left);
   }
   return address.ip.family() == Family::inet6 ? await_unique(context, target, **watch)
                                               : ActionResult::ok();
+}
+
+ActionResult Ipaddr2Agent::without_link(OcfExitCode code, const netlink::Link& link) {
+  lacked_link_ = true;
+  return {code, "interface " + link.name + " is down", FailureKind::impaired};
 }
 
 ActionResult Ipaddr2Agent::start(const ActionContext& context) {
@@ -461,11 +470,12 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
   if (auto* result = std::get_if<ActionResult>(&prepared)) {
     const bool bans_node = lacks_interface(*result) &&
                            context.script_contains("[$FINDIF] failed\"\nexit $OCF_ERR_INSTALLED");
-    return bans_node ? ActionResult::not_installed(result->reason) : *result;
+    return (bans_node ? ActionResult::not_installed(result->reason) : *result)
+        .as(lacks_interface(*result) ? FailureKind::outage : FailureKind::ordinary);
   }
   auto& target = std::get<Target>(prepared);
   if (!target.link) {
-    return ActionResult::misconfigured("No nic found or specified");
+    return {OcfExitCode::err_args, "No nic found or specified", FailureKind::outage};
   }
   const auto before = served(target);
   if (!before) {
@@ -480,8 +490,7 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
     case Served::ok:
       return ActionResult::ok();
     case Served::down:
-      return ActionResult::not_installed("IP " + target.settings.ip->text() +
-                                         " available, but device has status down");
+      return without_link(OcfExitCode::err_installed, *target.link);
     case Served::label_missing:
       return ActionResult::failed("IP " + target.settings.ip->text() +
                                   " available, but label missing");
@@ -600,18 +609,29 @@ ActionResult Ipaddr2Agent::remove(const ActionContext& context) {
 
 ActionResult Ipaddr2Agent::monitor(const ActionContext& context) {
   ActionResult result = check(context);
-  // No stop follows a probe that reports "not running".
-  if (context.is_probe() && result.code == OcfExitCode::not_running) {
-    const auto displaced = find_displaced(context);
-    if (!displaced) {
-      return failed("cannot look up the IP address", displaced.error());
-    }
-    if (*displaced) {
-      return ActionResult::failed(
-          "the IP address is still on the interface on which it was started");
-    }
+  const bool is_missed = context.is_probe() ? result.code == OcfExitCode::not_running
+                                            : result.code == OcfExitCode::err_generic;
+  if (!is_missed) {
+    return result;
   }
-  return result;
+  const auto displaced = find_displaced(context);
+  if (!displaced) {
+    return failed("cannot look up the IP address", displaced.error());
+  }
+  if (!*displaced) {
+    return result;
+  }
+  // An interface that is set down keeps its IPv4 addresses, but no route leads to it.
+  const auto opened = kernel_.open();
+  const auto link = opened ? (*opened)->glance_at_link((*displaced)->link) : opened.error();
+  if (link && netlink::is_down(*link)) {
+    return without_link(OcfExitCode::err_generic, *link);
+  }
+  // No stop follows a probe that reports "not running".
+  return context.is_probe()
+             ? ActionResult::failed(
+                   "the IP address is still on the interface on which it was started")
+             : result;
 }
 
 ActionResult Ipaddr2Agent::check(const ActionContext& context) {
@@ -628,12 +648,15 @@ ActionResult Ipaddr2Agent::check(const ActionContext& context) {
     case Served::ok:
       record_place(context, target);
       look_for_other_machine(context, target);
-      return announce(context, target, target.settings.arp_count_refresh,
-                      target.settings.arp_background);
+      // The neighbors may have missed the announcements of the start.
+      return std::exchange(lacked_link_, false)
+                 ? announce(context, target, target.settings.arp_count, true)
+                 : announce(context, target, target.settings.arp_count_refresh,
+                            target.settings.arp_background);
     case Served::label_missing:
       return ActionResult::failed("the IP address does not have the label " + target.label);
     case Served::down:
-      return {code_of_link_down(context), "interface " + target.link->name + " is down"};
+      return without_link(code_of_link_down(context), *target.link);
     case Served::no:
       break;
   }
@@ -655,6 +678,19 @@ ActionResult Ipaddr2Agent::validate_all(const ActionContext& context) {
   }
   const auto machine = find_other_machine(context, target, kPatienceOfCommands);
   return machine ? ActionResult::failed(had_by(*machine, *target.settings.ip)) : ActionResult::ok();
+}
+
+/// A start brings up an interface that was set down.
+ActionResult Ipaddr2Agent::check_node(const ActionContext& context) {
+  auto prepared = prepare(context);
+  if (auto* result = std::get_if<ActionResult>(&prepared)) {
+    return *result;
+  }
+  const auto& target = std::get<Target>(prepared);
+  return target.link && target.settings.check_link_status && (target.link->flags & IFF_UP) != 0 &&
+                 netlink::is_down(*target.link)
+             ? ActionResult::failed("interface " + target.link->name + " is down")
+             : ActionResult::ok();
 }
 
 agent::WatchStart Ipaddr2Agent::watch(const ActionContext& context, const agent::Watcher& watcher) {

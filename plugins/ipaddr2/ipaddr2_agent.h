@@ -41,6 +41,7 @@ class Ipaddr2Agent : public agent::ResourceAgent {
   agent::ActionResult stop(const agent::ActionContext& context) override;
   agent::ActionResult monitor(const agent::ActionContext& context) override;
   agent::ActionResult validate_all(const agent::ActionContext& context) override;
+  agent::ActionResult check_node(const agent::ActionContext& context) override;
   agent::WatchStart watch(const agent::ActionContext& context,
                           const agent::Watcher& watcher) override;
 
@@ -72,6 +73,8 @@ class Ipaddr2Agent : public agent::ResourceAgent {
   agent::ActionResult remove(const agent::ActionContext& context);
   void remove_selection_label(const agent::ActionContext& context) const;
   agent::ActionResult check(const agent::ActionContext& context);
+  /// The address is in place, but its link is down.
+  agent::ActionResult without_link(agent::OcfExitCode code, const netlink::Link& link);
   static netlink::Address wanted_address(const Target& target);
   /// The hardware address of another machine that has the address; none, too, if nobody can be
   /// asked.
@@ -90,6 +93,7 @@ class Ipaddr2Agent : public agent::ResourceAgent {
   HolderAnswer other_machine_;     ///< asked by one monitor, heard by the next
   std::string told_;               ///< the log, of another machine
   bool knows_neighbours_ = false;  ///< nobody else had the address
+  bool lacked_link_ = false;
   std::string recorded_place_;
 };
 

@@ -96,7 +96,8 @@ constexpr Parameter kParameters[] = {
      .default_value = "forever"},
     {.name = "check_link_status",
      .shortdesc = "Check the link status",
-     .longdesc = "If true, the resource fails when the link of its interface is down.",
+     .longdesc = "If true, the resource moves to another node if only that node has a link on the "
+                 "interface.",
      .default_value = "true",
      .type = ParameterType::boolean},
     {.name = "lvs_ipv6_addrlabel",

@@ -160,7 +160,10 @@ std::variant<Settings, Complaint> read_settings(const agent::ActionContext& cont
   settings.nodad = context.is_true("nodad");
   settings.looks_for_others = settings.is_ipv4() && context.is_true("run_arping");
   settings.flush_routes = context.is_true("flush_routes");
-  settings.check_link_status = context.is_true("check_link_status");
+  // Another cluster manager would count the failure, so the agent then follows the script.
+  settings.check_link_status = context.is_true("check_link_status") &&
+                               (!context.is_last() || context.configured("check_link_status") ||
+                                context.script_contains("check_link_status"));
   if (const std::string_view proto = context.parameter("proto"); !proto.empty()) {
     settings.protocol = netlink::protocol_number(proto);
     if (!settings.protocol) {

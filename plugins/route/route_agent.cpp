@@ -131,6 +131,17 @@ class RouteAgent final : public agent::ResourceAgent {
     return judge(context, std::get<Target>(prepared)).value_or(ActionResult::ok());
   }
 
+  /// The source address is usually another resource, which is not active here either.
+  ActionResult check_node(const ActionContext& context) override {
+    auto prepared = prepare(context);
+    if (auto* result = std::get_if<ActionResult>(&prepared)) {
+      return *result;
+    }
+    auto& target = std::get<Target>(prepared);
+    target.settings.route.source.reset();
+    return judge(context, target).value_or(ActionResult::ok());
+  }
+
   agent::WatchStart watch(const ActionContext& context, const agent::Watcher& watcher) override {
     static network::KernelWatches watches(netlink::Topics::routes_too);
     auto prepared = prepare(context);

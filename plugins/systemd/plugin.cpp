@@ -53,6 +53,9 @@ class SystemdAgent final : public mainstay::agent::ResourceAgent {
   ActionResult monitor(const ActionContext& context) override {
     return on_unit(context, &mainstay::systemd::UnitControl::monitor);
   }
+  ActionResult check_node(const ActionContext& context) override {
+    return on_unit(context, &mainstay::systemd::UnitControl::check_node);
+  }
 
   WatchStart watch(const ActionContext& context, const Watcher& watcher) override {
     const auto unit = mainstay::systemd::unit_name(context.type());

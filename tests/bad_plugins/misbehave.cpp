@@ -4,6 +4,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <csignal>
 #include <cstddef>
 #include <cstdlib>
@@ -20,6 +21,7 @@ namespace {
 
 using mainstay::agent::ActionContext;
 using mainstay::agent::ActionResult;
+using mainstay::agent::FailureKind;
 
 constexpr mainstay::agent::Parameter kParameters[] = {
     {.name = "mode", .default_value = "ok"},
@@ -70,6 +72,10 @@ class Misbehave final : public mainstay::agent::ResourceAgent {
       }
     } else if (mode == "decline") {
       return ActionResult::decline("mode=decline is for the script");
+    } else if (mode == "busy" || mode == "final") {
+      static std::atomic<int> attempts = 0;
+      const auto kind = mode == "busy" ? FailureKind::ordinary : FailureKind::final;
+      return ++attempts % 3 == 0 ? ActionResult::ok() : ActionResult::failed("busy").as(kind);
     } else if (mode == "rubbish") {
       return {static_cast<mainstay::agent::OcfExitCode>(4711), "x"};
     } else if (mode == "flood") {

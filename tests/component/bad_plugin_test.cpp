@@ -58,6 +58,16 @@ TEST_F(BadPlugin, ThatSendsGarbageIsToldWhatItSent) {
               HasSubstr("the agent host sent a malformed frame"));
 }
 
+TEST_F(BadPlugin, WhoseStopFailsGetsAllItsTimeUnlessTheFailureIsFinal) {
+  model::ActionRequest stop = misbehaving("guilty", "busy");
+  stop.action = "stop";
+  stop.meta["on_node"] = "node1";
+  EXPECT_EQ(perform(stop).exit_code, 0);
+  stop.call_id = request("ocf:test:Misbehave", "guilty", "stop").call_id;
+  stop.parameters["mode"] = "final";
+  EXPECT_EQ(perform(stop).exit_code, 1);
+}
+
 TEST_F(BadPlugin, ThatSpinsIsEndedAtItsTimeout) {
   model::ActionRequest spinning = misbehaving("guilty", "spin");
   spinning.timeout = Duration(300);

@@ -304,6 +304,32 @@ TEST_F(SystemdUnits, AreStoppedAgainIfAnotherClientCancelsTheJob) {
   EXPECT_EQ(output_of("systemctl is-active mainstay-test-slow"), "inactive\n");
 }
 
+TEST_F(SystemdUnits, StayStoppedAlthoughAClientConnectsToTheirSocket) {
+  const std::string path = kUnits + "mainstay-test.sock";
+  write("mainstay-test-app.socket", "[Socket]\nListenStream=" + path + "\n");
+  write("mainstay-test-app.service", "[Service]\nExecStart=/bin/sleep infinity\n");
+  // The service never accepts, so the connection starts it again after each stop.
+  const std::string connect = "curl -s -m 0.1 --unix-socket " + path + " http://localhost/";
+  const std::string states = "systemctl is-active mainstay-test-app.socket mainstay-test-app";
+  Resource socket("systemd", "mainstay-test-app.socket");
+  Resource service("systemd", "mainstay-test-app");
+  for (const bool is_resource : {false, true}) {
+    ASSERT_TRUE(is_resource ? socket.run("start").code == OcfExitCode::success
+                            : shell("systemctl start mainstay-test-app.socket") == 0);
+    ASSERT_EQ(service.run("start").code, OcfExitCode::success);
+    shell(connect);
+    EXPECT_CODE(service.run("stop", std::chrono::seconds(10)), success);
+    EXPECT_EQ(output_of(states), "inactive\ninactive\n");
+    EXPECT_CODE(service.run("start"), success);
+    EXPECT_EQ(output_of(states), "active\nactive\n");
+  }
+  EXPECT_CODE(service.run("stop"), success);
+  ASSERT_EQ(socket.run("start").code, OcfExitCode::success);
+  shell(connect);
+  EXPECT_CODE(socket.run("stop"), success);
+  EXPECT_EQ(output_of(states), "inactive\ninactive\n");
+}
+
 TEST_F(SystemdUnits, AreStoppedInAnyOrderWhileTheirJobsWaitForTheDaemon) {
   write("mainstayd.service",
         "[Unit]\nWants=mainstay-resources.target\n[Service]\nExecStart=/bin/sleep infinity\n"

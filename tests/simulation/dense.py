@@ -103,7 +103,24 @@ def overlapping_commands(s):
     s.add_steps(s.some((1, 2, 2, 3), other))
 
 
-FAMILIES = (lost_state, failed_action, overlapping_commands)
+def outages(s):
+    """Links and devices are missing for a while and services die early, while daemons restart and nodes fail."""
+    s.settings.append("watched=true")
+    s.maybe(0.4, "stickiness=100", "group=true", "promotable=true", "action-time=2000")
+    s.maybe(0.1, "old-level=4 old-from=2")
+    resource = s.pick("A", "B") if "group=true" in s.settings else "A"
+    nodes = s.members + ([s.add_outsider()[0]] if s.random.random() < 0.25 else [])
+    s.lines.append(f"+30000ms {s.member()} false-hint A")
+    steps = s.some((1, 2, 3, 4), lambda: f"{s.pick(*nodes)} {s.pick('link-down', 'link-down', 'storage-missing', 'service-fragile')}"
+                                         f" {resource} for {s.pick(500, 2500, 15000, 70000)}ms")
+    steps += s.some((0, 1, 2, 3), lambda: f"{s.member()} " + s.pick(
+        f"service-crash {resource}", f"service-crash {resource}", "restart", "restart --all", "daemon-crash", "resource cleanup",
+        "node standby", "power-loss for 20000ms", "node maintenance"))
+    s.random.shuffle(steps)
+    s.add_steps(steps)
+
+
+FAMILIES = (lost_state, failed_action, overlapping_commands, outages)
 
 
 def scenario_of(seed):

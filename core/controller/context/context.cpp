@@ -49,7 +49,8 @@ void Context::send_edit(cib::Change change) {
 void Context::send_result(OperationResult result, std::size_t outstanding) {
   constexpr std::size_t kWorthABatch = 16;
   constexpr Duration kMaxDelay{20};
-  const bool is_good = is_expected(result) || has_found_active(result);
+  const bool is_good = (is_expected(result) || has_found_active(result)) &&
+                       result.failure_kind == model::FailureKind::ordinary;
   const bool is_open = transport_.has_open_batch();
   if ((!is_open && outstanding < kWorthABatch) || !may_pack() || !is_good) {
     send(std::move(result));

@@ -42,7 +42,8 @@ enum Timer : std::uint64_t {
   remote_deadline,
   remote_heartbeat,
   result_batch,
-  late_record
+  late_record,
+  setbacks
 };
 
 class Context {

@@ -74,8 +74,8 @@ void DesignatedController::resign() {
     return;
   }
   term_.reset();
-  for (const Timer timer :
-       {plan_timer, recheck, deadline, lost_daemon, silent_host, fence_retry, dampening}) {
+  for (const Timer timer : {plan_timer, recheck, deadline, lost_daemon, silent_host, fence_retry,
+                            dampening, setbacks}) {
     node_.emit(CancelTimer{timer});
   }
 }
@@ -151,6 +151,12 @@ void DesignatedController::take_result(const OperationResult& result) {
     term_->pending->plan.missed(result);
   } else if (term_ && !(term_->transition && term_->transition->finish(result))) {
     (has_found_active(result) ? term_->only_probes : term_->outdated) = true;
+  }
+}
+
+void DesignatedController::take_check(const OperationResult& result) {
+  if (term_) {
+    term_->setbacks.take_check(node_, result);
   }
 }
 
@@ -304,8 +310,23 @@ void DesignatedController::lead(const QuorumInfo& quorum_info,
   if (own.superseded) {
     own.only_probes = true;
     node_.arm(plan_timer, Duration{0});
+  } else if (own.transition && !alone && !is_provisional && node_.supports(Feature::outages)) {
+    review_setbacks();
   }
   report(silent_hosts);
+}
+
+void DesignatedController::review_setbacks() {
+  const auto forecast =
+      [this](const Outages::Assumption& assume) -> std::optional<model::TransitionGraph> {
+    if (inline_limit_ && cib::has_more_elements(node_.cib(), *inline_limit_)) {
+      return std::nullopt;
+    }
+    cib::Document copy = document_for_plan(false).value_or(node_.cib());
+    assume(copy);
+    return planner_(copy, node_.now().local()).value_or({});
+  };
+  term_->setbacks.run(node_, *term_->transition, forecast);
 }
 
 /// The scheduler runs once more on the results. For some histories it plans the same actions every
@@ -566,6 +587,7 @@ void DesignatedController::install(Result<Transition> made) {
                 [](const Replaced& earlier) { return !earlier.transition.owes_notifications(); });
   ++log_.plans;
   term_->logged = false;
+  term_->setbacks.restart();
   arm_recheck();
 }
 
@@ -713,6 +735,11 @@ void DesignatedController::dispatch(Transition& transition, std::uint64_t number
                                                  ? std::optional(action.own_parameters)
                                                  : std::nullopt,
                            .meta = action.meta});
+    if (is_withdrawal(action.task) && node_.supports(Feature::announced_stops)) {
+      if (const std::vector<std::string> later = transition.later_stops(action); !later.empty()) {
+        run.actions.back().meta[kLaterStops] = join(later, " ");
+      }
+    }
   }
   if (!run.actions.empty()) {
     node_.send(std::move(run));

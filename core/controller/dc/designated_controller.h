@@ -16,6 +16,7 @@
 #include "core/controller/dc/announcements.h"
 #include "core/controller/dc/background_plan.h"
 #include "core/controller/dc/pace.h"
+#include "core/controller/dc/setback_review.h"
 #include "core/controller/fencing/fencing_coordinator.h"
 #include "core/controller/transition/plan.h"
 #include "core/controller/transition/transition.h"
@@ -60,6 +61,7 @@ class DesignatedController {
   void attribute_changed(const std::string& node, const std::string& name);
   /// Advances the plan, or causes a new one if the result is not expected.
   void take_result(const OperationResult& result);
+  void take_check(const OperationResult& result);
   /// The action of the current plan that an operation in flight stands for; null if there is none.
   const model::GraphAction* wanted_action(const std::string& key) const;
   void finish(const std::string& key, bool success);
@@ -132,6 +134,7 @@ class DesignatedController {
     Announcements announcements;
     std::string unseen_host;  ///< for which the transition holds actions
     std::map<std::string, DampeningTimer> dampening;
+    SetbackReview setbacks;
   };
   /// Outlives a term, so that no number is reused, nothing is logged twice and no timeout restarts.
   struct PlanLog {
@@ -151,6 +154,7 @@ class DesignatedController {
   std::set<std::string> nodes_without_executor(bool alone);
   InFlight dispatched_tasks() const;
   void review_ended_transition();
+  void review_setbacks();
   void plan(bool alone);
   void install(Result<Transition> made);
   bool awaits_plan(bool alone);

@@ -6,6 +6,7 @@
 #include "core/base/format.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/controller/replica/operation_records.h"
 #include "core/controller/transition/describe.h"
 #include "core/model/operation_codes.h"
 
@@ -15,7 +16,8 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
   parts_.replica.apply(message, sent);
   parts_.history.record_withdrawals(message);
   for (const DispatchedAction& action : message.actions) {
-    const bool waits = node_.in_flight().contains(action.key);
+    const bool is_check = is_node_check(action) && node_.supports(Feature::outages);
+    const bool waits = is_check || node_.in_flight().contains(action.key);
     if (parts_.dc.delivered(action.key) && !waits) {
       // Any other action was dropped because its node is not a member, and has not happened.
       const bool done = only_changes_status(action);
@@ -33,10 +35,12 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
     if (parts_.sessions.holds(action.node)) {
       parts_.sessions.send(action.node, link::Run{action});
     }
-    if (parts_.migrations.take_overlooked(action)) {
-      node_.send_edit({cib::history_removal(node_.self().name, action.resource)});
+    if (!is_check) {
+      if (parts_.migrations.take_overlooked(action)) {
+        node_.send_edit({cib::history_removal(node_.self().name, action.resource)});
+      }
+      parts_.migrations.note_action(action);
     }
-    parts_.migrations.note_action(action);
     if (action.node == node_.self().name) {
       parts_.local.run(action);
     }
@@ -80,12 +84,41 @@ void ActionHandler::note_result(const OperationResult& result) {
   if (!result.exit_reason.empty()) {
     fields.emplace_back("reason", result.exit_reason);
   }
+  if (result.failure_kind == model::FailureKind::impaired && node_.supports(Feature::outages)) {
+    node_.note(LogLevel::warning, "resource_impaired",
+               "a resource is active, but its node lacks something that it requires",
+               std::move(fields));
+    return;
+  }
   node_.note(good || probe ? LogLevel::info : LogLevel::warning,
              good || probe ? "action_ended" : "action_failed",
              good || probe ? "action completed" : "action failed", std::move(fields));
 }
 
 void ActionHandler::apply(WallTime sent, const OperationResult& message) {
+  if (!node_.supports(Feature::outages)) {
+    record(sent, message);
+  } else if (is_node_check(message.action)) {
+    parts_.dc.take_check(message);
+  } else {
+    const auto has_outage = [&] {
+      return node_.is_dc() &&
+             cib::transient_attribute(node_.cib(), message.action.node,
+                                      model::outage_attribute(message.action.resource));
+    };
+    const bool had_outage = has_outage();
+    if (message.failure_kind == model::FailureKind::impaired) {
+      record(sent, as_intact(message));
+    } else {
+      record(sent, message);
+    }
+    if (has_outage() != had_outage) {
+      parts_.dc.replan();
+    }
+  }
+}
+
+void ActionHandler::record(WallTime sent, const OperationResult& message) {
   const DispatchedAction& action = message.action;
   const std::string count =
       formatted("fail-count-{}#{}_{}", action.resource, action.task, action.interval.count());

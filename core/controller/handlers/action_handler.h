@@ -28,6 +28,7 @@ class ActionHandler {
   void apply(WallTime sent, const OperationLost& message);
 
  private:
+  void record(WallTime sent, const OperationResult& message);
   void note_result(const OperationResult& result);
 
   Context& node_;

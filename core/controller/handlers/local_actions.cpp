@@ -64,7 +64,7 @@ void LocalActions::finished(const model::ActionOutcome& outcome) {
   }
   // Only the cluster's plan ensures that the action follows the end of the migration.
   if (result && node_.is<InCluster>() && result->action.interval == Duration{0} &&
-      result->action.task != "notify" && is_expected(*result)) {
+      result->action.task != "notify" && !is_node_check(result->action) && is_expected(*result)) {
     parts_.migrations.note_settled_here(result->action.resource);
   }
   if (result && (node_.is<InCluster>() || node_.is<LocalShutdown>())) {

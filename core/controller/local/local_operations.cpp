@@ -8,6 +8,7 @@
 
 #include "core/base/number.h"
 #include "core/cib/history.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 namespace {
@@ -56,7 +57,8 @@ OperationResult result_of(DispatchedAction action, const model::ActionOutcome& o
           .took = outcome.took,
           .queued = outcome.queued,
           .watched = outcome.watched,
-          .kinds = outcome.kinds ? std::optional(*outcome.kinds) : std::nullopt};
+          .kinds = outcome.kinds ? std::optional(*outcome.kinds) : std::nullopt,
+          .failure_kind = outcome.failure_kind};
 }
 
 }  // namespace
@@ -114,8 +116,13 @@ void LocalOperations::end(TimerByKey::iterator entry, std::vector<Effect>& effec
   }
 }
 
-std::vector<Effect> LocalOperations::order(const DispatchedAction& action, TimePoint now) {
+std::vector<Effect> LocalOperations::order(DispatchedAction action, TimePoint now) {
   std::vector<Effect> effects;
+  refusal_ = early_failures_.refusal(action, now);
+  if (refusal_) {
+    return effects;
+  }
+  announced_stops_.begin(action, now);
   if (changes_state(action.task)) {
     auto entry = timers_.lower_bound(Key{action.resource, "", Duration{0}});
     while (entry != timers_.end() && entry->first.resource == action.resource) {
@@ -153,6 +160,14 @@ std::vector<Effect> LocalOperations::order(const DispatchedAction& action, TimeP
 }
 
 std::optional<OperationResult> LocalOperations::assumed(const DispatchedAction& ordered) {
+  if (refusal_) {
+    // Like a failure that an event has revealed, this one may be tried again.
+    return result_of(ordered, {.call_id = next_call_++,
+                               .exit_code = model::kOcfErrGeneric,
+                               .exit_reason = *std::exchange(refusal_, std::nullopt),
+                               .note = {},
+                               .watched = true});
+  }
   if (ordered.interval == Duration{0} || start_delay(ordered) == Duration{0}) {
     return std::nullopt;
   }
@@ -177,6 +192,28 @@ void LocalOperations::schedule_next(Recurring& entry, TimePoint now, std::vector
 std::optional<OperationResult> LocalOperations::finished(const model::ActionOutcome& outcome,
                                                          TimePoint now,
                                                          std::vector<Effect>& effects) {
+  std::optional<OperationResult> result = result_to_report(outcome, now, effects);
+  if (result) {
+    early_failures_.note(*result, now);
+    announced_stops_.end(result->action, now);
+  }
+  return result;
+}
+
+/// If the stop does not come, a later run reports the change.
+bool LocalOperations::awaits_stop(Recurring& entry, TimePoint now,
+                                  std::vector<Effect>& effects) const {
+  if (!announced_stops_.contains(entry.action.resource(), now)) {
+    return false;
+  }
+  if (const TimePoint again = now + AnnouncedStops::kGap / 2; again < entry.due) {
+    effects.emplace_back(ArmTimer{entry.timer, again});
+  }
+  return true;
+}
+
+std::optional<OperationResult> LocalOperations::result_to_report(
+    const model::ActionOutcome& outcome, TimePoint now, std::vector<Effect>& effects) {
   const auto found = running_.find(outcome.call_id);
   if (found == running_.end()) {
     return std::nullopt;
@@ -213,20 +250,23 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   const bool watch_changed =
       std::exchange(entry.watched, outcome.watched) != outcome.watched && !entry.failed;
   if (entry.reported && entry.rc == outcome.exit_code && entry.status == outcome.status &&
-      !watch_changed) {
+      entry.failure_kind == outcome.failure_kind && !watch_changed) {
     entry.timeouts = 0;
+    early_failures_.note_running(entry.action.resource(), now);
     remark(outcome, entry, effects);
     return std::nullopt;
   }
-  if (entry.reported && tolerated(outcome, entry, effects)) {
+  if (entry.reported && (awaits_stop(entry, now, effects) || tolerated(outcome, entry, effects))) {
     return std::nullopt;
   }
   entry.reported = true;
   entry.rc = outcome.exit_code;
   entry.status = outcome.status;
+  entry.failure_kind = outcome.failure_kind;
   OperationResult result = result_of(entry.action.unpacked(), outcome);
-  entry.failed = result.status != model::OperationStatus::done ||
-                 result.rc != cib::expected_rc(result.action.key);
+  entry.failed = result.failure_kind != model::FailureKind::impaired &&
+                 (result.status != model::OperationStatus::done ||
+                  result.rc != cib::expected_rc(result.action.key));
   return result;
 }
 

@@ -17,6 +17,8 @@
 #include "core/base/invariants.h"
 #include "core/base/time.h"
 #include "core/controller/context/effect.h"
+#include "core/controller/local/announced_stops.h"
+#include "core/controller/local/early_failures.h"
 #include "core/controller/local/hint_pace.h"
 #include "core/controller/local/latency.h"
 #include "core/controller/local/packed_action.h"
@@ -41,10 +43,11 @@ class LocalOperations {
   /// Runs an ordered action. A recurring one keeps running until it is cancelled; what changes the
   /// resource's state (start, stop, promote, …) ends the recurring ones of that resource. It begins
   /// after its start_delay().
-  std::vector<Effect> order(const DispatchedAction& action, TimePoint now);
+  std::vector<Effect> order(DispatchedAction action, TimePoint now);
 
   /// What is to be told at once of a recurring operation that was ordered to begin later: nobody
-  /// waits for it, and until then it counts as good.
+  /// waits for it, and until then it counts as good. Also the failure of a start that order() has
+  /// refused (early_failures.h).
   std::optional<OperationResult> assumed(const DispatchedAction& ordered);
 
   /// The end of a RunAction; gives the result to be told, if any. With the meta attribute (or the
@@ -110,6 +113,7 @@ class LocalOperations {
     int timeouts = 0;  ///< in a row
     int rc = 0;
     model::OperationStatus status = model::OperationStatus::done;
+    model::FailureKind failure_kind = model::FailureKind::ordinary;
     bool reported = false;
     bool failed = false;   ///< in its last report
     bool watched = false;  ///< in its last run
@@ -125,6 +129,9 @@ class LocalOperations {
   Effect run(DispatchedAction action, Running running);
   Effect run_awaited(const DispatchedAction& action, std::uint64_t timer = 0);
   Effect repeat(Recurring& entry);
+  std::optional<OperationResult> result_to_report(const model::ActionOutcome& outcome,
+                                                  TimePoint now, std::vector<Effect>& effects);
+  bool awaits_stop(Recurring& entry, TimePoint now, std::vector<Effect>& effects) const;
   void end(TimerByKey::iterator entry, std::vector<Effect>& effects);
   void end_watch_unless_monitored(const std::string& resource, std::vector<Effect>& effects) const;
   void follow_hint(Recurring& entry, TimePoint now, std::vector<Effect>& effects);
@@ -143,6 +150,9 @@ class LocalOperations {
   TimerByKey timers_;
   /// Single ones that have not begun, by their timer.
   std::map<std::uint64_t, DispatchedAction> delayed_;
+  EarlyFailures early_failures_;
+  std::optional<std::string> refusal_;  ///< of the last order(), until assumed() takes it
+  AnnouncedStops announced_stops_;
 };
 
 }  // namespace mainstay::controller

@@ -8,6 +8,7 @@
 #include "core/cib/query.h"
 #include "core/cib/unfinished.h"
 #include "core/controller/replica/operation_records.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 namespace {
@@ -73,10 +74,32 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
   }
   cib::record_operation(cib_.document(), record);
   evidence_.note_arrival(result.action);
+  if (cib_.supports(Feature::outages)) {
+    record_outage(result);
+  }
   if (!is_expected(result)) {
     record_failure(result, sent);
   }
   return true;
+}
+
+/// A stop or a failure does not end an outage. The DC then checks the node.
+void Actions::record_outage(const OperationResult& result) {
+  const DispatchedAction& action = result.action;
+  if (action.task != "start" && action.task != "monitor") {
+    return;
+  }
+  cib::Document& document = cib_.document();
+  const std::string attribute = model::outage_attribute(action.resource);
+  const bool works =
+      is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted);
+  if (result.failure_kind != model::FailureKind::ordinary) {
+    cib::set_transient_attribute(document, action.node, attribute, outage_text(result));
+  } else if (works && cib::transient_attribute(document, action.node, attribute)) {
+    cib::set_transient_attribute(document, action.node, attribute, std::nullopt);
+    cib::clear_failures(document, action.node, action.resource, model::kNodeCheckTask,
+                        std::nullopt);
+  }
 }
 
 void Actions::record_failure(const OperationResult& result, WallTime sent) {
@@ -92,6 +115,11 @@ void Actions::record_failure(const OperationResult& result, WallTime sent) {
                                      std::to_string(action.interval.count()),
                                  std::to_string(to_unix_seconds(sent)));
     return;
+  }
+  if (result.watched && cib_.supports(Feature::outages)) {
+    cib::set_transient_attribute(cib_.document(), action.node,
+                                 model::early_failure_attribute(action.resource),
+                                 std::to_string(to_unix_seconds(sent)));
   }
   const bool fatal_start =
       action.task == "start" &&

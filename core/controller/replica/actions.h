@@ -46,6 +46,7 @@ class Actions {
   void check(Invariants& invariants, const NodeFilter& accepts_actions) const;
 
  private:
+  void record_outage(const OperationResult& result);
   void record_failure(const OperationResult& result, WallTime sent);
 
   ReplicatedCib& cib_;

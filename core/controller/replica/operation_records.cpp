@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/controller/replica/operation_records.h"
 
+#include "core/base/printable.h"
 #include "core/cib/evidence.h"
 #include "core/cib/query.h"
 #include "core/cib/unfinished.h"
@@ -22,6 +23,18 @@ bool is_expected(const OperationResult& result) {
 bool has_found_active(const OperationResult& result) {
   return result.action.task == "monitor" && result.action.interval == Duration{0} &&
          (is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted));
+}
+
+OperationResult as_intact(OperationResult impaired) {
+  const bool is_promoted = cib::expected_rc(impaired.action.key) == model::kOcfRunningPromoted;
+  impaired.rc = is_promoted ? model::kOcfRunningPromoted : model::kOcfOk;
+  return impaired;
+}
+
+std::string outage_text(const OperationResult& failure) {
+  constexpr std::size_t kMaxText = 300;
+  return failure.exit_reason.empty() ? model::exit_code_text(failure.rc)
+                                     : printable(failure.exit_reason.substr(0, kMaxText));
 }
 
 bool forgets_history(const DispatchedAction& action) {

@@ -13,6 +13,10 @@ bool is_expected(const OperationResult& result, int expected_rc);
 bool is_expected(const OperationResult& result);
 /// Whether this is a probe that has found its resource active and healthy.
 bool has_found_active(const OperationResult& result);
+/// The result of an impaired resource as the history records it: the resource is active.
+OperationResult as_intact(OperationResult impaired);
+/// The value of the outage attribute. It is never empty.
+std::string outage_text(const OperationResult& failure);
 
 /// Whether all that an ordered action does is to forget what is recorded of its resource.
 bool forgets_history(const DispatchedAction& action);

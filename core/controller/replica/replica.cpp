@@ -301,7 +301,8 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       parts_->evidence.clear_history(action);
       continue;
     }
-    if (!parts_->accepts_actions(action.node)) {
+    if (!parts_->accepts_actions(action.node) ||
+        (is_node_check(action) && supports(Feature::outages))) {
       continue;
     }
     if (is_of_connection(action) && supports(Feature::remote_nodes)) {

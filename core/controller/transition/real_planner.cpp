@@ -8,6 +8,7 @@
 #include "core/scheduler/place/placement.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
+#include "core/scheduler/setbacks.h"
 #include "core/scheduler/unsupported.h"
 
 namespace mainstay::controller {
@@ -25,12 +26,13 @@ Planner real_planner(Explainer explain, Reasons* reasons) {
           *state = std::move(*reduced);
         }
       }
-      if (explain == nullptr) {
-        return scheduler::schedule_possible(*state);
-      }
       scheduler::PlacementTrace trace{scheduler::PlacementTrace::Detail::current_nodes};
-      model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
-      *reasons = explain(*state, trace, graph);
+      model::TransitionGraph graph =
+          scheduler::schedule_possible(*state, explain != nullptr ? &trace : nullptr);
+      if (explain != nullptr) {
+        *reasons = explain(*state, trace, graph);
+      }
+      graph.setbacks = scheduler::find_setbacks(*state);
       return graph;
     } catch (const std::bad_alloc&) {
       return fail(Errc::limit_exceeded,

@@ -691,6 +691,32 @@ bool Transition::withhold(const std::set<std::string>& resources) {
   return !dropped.empty();
 }
 
+std::vector<std::string> Transition::later_stops(const model::GraphAction& action) const {
+  constexpr std::size_t kMaxSteps = 256;
+  std::vector<std::string> names;
+  std::vector<std::size_t> reached{static_cast<std::size_t>(&action - graph_.actions.data())};
+  for (std::size_t next = 0; next < reached.size(); ++next) {
+    for (const std::size_t index : steps_[reached[next]].dependents) {
+      // The steps after those of the graph are barriers.
+      const model::GraphAction* later =
+          index < graph_.actions.size() ? &graph_.actions[index] : nullptr;
+      if (reached.size() == kMaxSteps) {
+        return names;
+      }
+      if ((later != nullptr && is_activation(later->task)) ||
+          steps_[index].phase != Phase::waiting || std::ranges::count(reached, index) > 0) {
+        continue;
+      }
+      reached.push_back(index);
+      if (later != nullptr && later->kind == model::ActionKind::resource && later->task == "stop" &&
+          later->node == action.node && later->resource != action.resource) {
+        names.push_back(later->resource);
+      }
+    }
+  }
+  return names;
+}
+
 bool Transition::ended() const {
   return keys_.empty() && ready_.empty();
 }

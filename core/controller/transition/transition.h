@@ -112,6 +112,8 @@ class Transition {
   std::vector<std::size_t> select(const Filter& is_meant) const;
   /// Whether that action waits for no other.
   bool is_unobstructed(std::size_t index) const { return steps_[index].missing == 0; }
+  /// The other resources that stop after this action of graph() on its node. The search is limited.
+  std::vector<std::string> later_stops(const model::GraphAction& action) const;
   bool can_ever_start(const model::GraphAction& action) const;
 
   /// Orders each of `thens` after all of `firsts`. Both are results of select().

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/base/time.h"
+#include "core/model/setback.h"
 
 namespace mainstay::controller {
 
@@ -13,6 +14,16 @@ template <class Action>
 bool is_probe(const Action& action) {
   return action.task == "monitor" && action.interval == Duration{0};
 }
+
+/// A node check is no part of a transition, is never in flight, and leaves no history.
+template <class Action>
+bool is_node_check(const Action& action) {
+  return action.task == model::kNodeCheckTask && action.interval == Duration{0};
+}
+
+/// The meta attribute of a stop or a demotion that lists, separated by spaces, the resources that
+/// the transition stops later on the same node. Agents do not receive it.
+inline constexpr const char* kLaterStops = "mainstay-later-stops";
 
 /// Whether the task gives a resource a role on its node.
 inline bool is_activation(std::string_view task) {

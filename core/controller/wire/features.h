@@ -6,8 +6,9 @@
 
 namespace mainstay::controller {
 
-/// The highest protocol level of this release. 0.1.0 has level 0, 0.2.0 has 2, and 0.3.0 has 3.
-inline constexpr int kLevel = 4;
+/// The highest protocol level of this release. 0.1.0 has level 0, 0.2.0 has 2, 0.3.0 has 3, and
+/// 0.4.0 has 4.
+inline constexpr int kLevel = 5;
 
 enum class Feature {
   lost_daemon_grace,  ///< a lost mainstayd is waited for while its host is a corosync member
@@ -35,6 +36,9 @@ enum class Feature {
   lasting_evidence,  ///< erased history and abandoned actions leave evidence of active resources
   absent_nodes,      ///< an unreachable node in maintenance mode is not probed
   inherited_state,   ///< a new cluster learns of idle remote nodes and of earlier fabric fencing
+
+  outages,          ///< nodes are checked, and outages and early failures are recorded
+  announced_stops,  ///< a stop names the resources that stop after it
 };
 
 constexpr int level_of(Feature feature) {
@@ -65,6 +69,9 @@ constexpr int level_of(Feature feature) {
     case Feature::absent_nodes:
     case Feature::inherited_state:
       return 4;
+    case Feature::outages:
+    case Feature::announced_stops:
+      return 5;
   }
   return kLevel;
 }

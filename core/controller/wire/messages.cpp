@@ -90,6 +90,8 @@ static void fields(Codec& codec, OperationResult& result) {
   codec("took", result.took);
   codec("queued", result.queued);
   codec("watched", result.watched);
+  codec.optional("failure_kind", Numbered{result.failure_kind, model::FailureKind::impaired},
+                 result.failure_kind != model::FailureKind::ordinary);
   if (codec.is_reading() && codec.has("secret")) {
     result.kinds.emplace();
   }

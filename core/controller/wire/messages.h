@@ -112,6 +112,8 @@ struct OperationResult {
   /// For a recurring action: its agent also reports changes.
   bool watched = false;
   std::optional<model::ParameterKinds> kinds = {};  ///< from level 2 on, if the agent reports them
+  /// Without Feature::outages, every failure is an ordinary one.
+  model::FailureKind failure_kind = model::FailureKind::ordinary;
 };
 /// A recurring operation was ended as ordered.
 struct OperationCancelled {

@@ -45,7 +45,8 @@ std::optional<std::string> pack(const Envelope& envelope) {
   if (const auto* run = std::get_if<RunActions>(&envelope.message)) {
     return pack_as(kPackedRun, envelope, *run);
   }
-  if (const auto* result = std::get_if<OperationResult>(&envelope.message)) {
+  if (const auto* result = std::get_if<OperationResult>(&envelope.message);
+      result != nullptr && result->failure_kind == model::FailureKind::ordinary) {
     return pack_as(kPackedResult, envelope, *result);
   }
   return std::nullopt;

@@ -35,7 +35,9 @@ void visit_fields(Value& value, Visitor& visit) {
     auto& [actions, reasons] = value;
     visit(actions, reasons);
   } else if constexpr (std::is_same_v<Type, OperationResult>) {
-    auto& [action, call_id, rc, status, exit_reason, took, queued, watched, kinds] = value;
+    auto& [action, call_id, rc, status, exit_reason, took, queued, watched, kinds, failure_kind] =
+        value;
+    static_cast<void>(failure_kind);  // A result that has one is not packed.
     visit(action, call_id, rc, status, exit_reason, took, queued, watched, kinds);
   } else {
     static_assert(std::is_same_v<Type, model::ParameterKinds>);

@@ -2,7 +2,7 @@
 pkg_check_modules(capng REQUIRED IMPORTED_TARGET libcap-ng)
 mainstay_library(agent_host
   SOURCES action_runner.cpp catalog_json.cpp confinement.cpp installed.cpp inventory.cpp parameter_kinds.cpp plugin_library.cpp secrets.cpp server.cpp watch_loop.cpp watches.cpp
-          action_log.cpp exit_watch.cpp health_checks.cpp leftovers.cpp process_table.cpp script_services.cpp service_record.cpp subreaper.cpp
+          action_log.cpp exit_watch.cpp health_checks.cpp leftovers.cpp process_table.cpp script_services.cpp service_record.cpp stop_repetition.cpp subreaper.cpp
           action_record.cpp exclusive_runner.cpp process_mark.cpp bundle_containers.cpp connection_agent.cpp replica_runtime.cpp
           digest.cpp fence_plugin.cpp installed_script.cpp inventory_cache.cpp script_code.cpp script_rules.cpp
   DEPENDS mainstay_base mainstay_http mainstay_model mainstay_agent mainstay_ocf_compat mainstay_executor mainstay_remote_key)

@@ -9,6 +9,7 @@
 #include "core/executor/host/fence_plugin.h"
 #include "core/executor/host/parameter_kinds.h"
 #include "core/executor/host/process_mark.h"
+#include "core/executor/host/stop_repetition.h"
 #include "core/executor/host/subreaper.h"
 #include "ocf-compat/fence_agent.h"
 #include "ocf-compat/init_script.h"
@@ -54,6 +55,11 @@ executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result) {
   } else {
     frame.exit_code = static_cast<std::int32_t>(result.code);
   }
+  if (frame.exit_code != 0 && result.kind == agent::FailureKind::outage) {
+    frame.ending = executor::Ending::outage;
+  } else if (frame.exit_code != 0 && result.kind == agent::FailureKind::impaired) {
+    frame.ending = executor::Ending::impaired;
+  }
   // A plugin's result is untrusted data.
   if (frame.exit_code < 0 || frame.exit_code > 255) {
     frame.reason = "the agent returned " + std::to_string(frame.exit_code) +
@@ -76,9 +82,11 @@ executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result, ActionL
 }
 
 /// The resource is inactive: its agent object has nothing left to know.
-bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
-  return (call.action == "stop" && code == agent::OcfExitCode::success) ||
-         (call.action == "monitor" && code == agent::OcfExitCode::not_running);
+bool is_over(const agent::AgentCall& call, const agent::ActionResult& result) {
+  return (call.action == "stop" && result.code == agent::OcfExitCode::success) ||
+         (call.action == "monitor" && result.code == agent::OcfExitCode::not_running &&
+          result.kind != agent::FailureKind::impaired) ||
+         call.meta.contains(agent::kNodeCheck);
 }
 
 /// The script is skipped only while it stays one with which the plugin was tested.
@@ -128,10 +136,11 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionL
   // Before the monitor looks: what changes between the two must not be missed.
   const bool watched =
       call.action == "monitor" && !call.is_probe() && watches_.keep(call, agent, log);
-  agent::ActionResult result = library_.table().partial != 0
-                                   ? observe(*agent, call, script, log, attributes_)
-                                   : agent->run(call, log, attributes_);
-  if (is_over(call, result.code)) {
+  agent::ActionResult result =
+      library_.table().partial != 0
+          ? observe(*agent, call, script, log, attributes_)
+          : with_repeated_stop(call, log, [&] { return agent->run(call, log, attributes_); });
+  if (is_over(call, result)) {
     forget(call.resource);
   }
   executor::EndedFrame answer = ended(id, std::move(result), output, link);

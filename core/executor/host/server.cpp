@@ -34,8 +34,13 @@ std::uint64_t spoken = executor::kProtocol;  // NOLINT(*-avoid-non-const-global-
 executor::Frame as_spoken(executor::Frame frame) {
   if (auto* hello = std::get_if<executor::ReadyFrame>(&frame)) {
     hello->protocol = spoken;
-  } else if (auto* ended = std::get_if<executor::EndedFrame>(&frame); ended && spoken < 6) {
-    ended->kinds.reset();
+  } else if (auto* ended = std::get_if<executor::EndedFrame>(&frame)) {
+    if (spoken < 6) {
+      ended->kinds.reset();
+    }
+    if (spoken < 8 && ended->ending > executor::Ending::declined) {
+      ended->ending = executor::Ending::done;
+    }
   }
   return frame;
 }

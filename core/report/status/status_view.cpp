@@ -11,6 +11,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/shared_addresses.h"
+#include "core/model/setback.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
@@ -153,7 +154,7 @@ void forget_state(model::ClusterState& state) {
   state.failed_operations.clear();
 }
 
-/// The notices of agents about working resources (ActionContext::set_notice).
+/// The notices of agents about working resources (ActionContext::set_notice), and their outages.
 void add_agents_notices(StatusView& view) {
   constexpr std::string_view kPrefix = "notice-";
   for (const model::NodeState& node : view.state.nodes) {
@@ -161,6 +162,10 @@ void add_agents_notices(StatusView& view) {
       if (name.starts_with(kPrefix)) {
         view.cluster.notices.push_back(
             formatted("{} on {}: {}", name.substr(kPrefix.size()), node.name, text));
+      } else if (name.starts_with(model::kOutagePrefix)) {
+        view.cluster.notices.push_back(
+            formatted("{} cannot work on {}: {}. No cleanup is required when the cause has passed",
+                      name.substr(model::kOutagePrefix.size()), node.name, text));
       }
     }
   }

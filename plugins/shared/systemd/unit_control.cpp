@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <sstream>
 
 #include "core/agent/mainstay_agent_start_record.h"
 #include "core/base/format.h"
@@ -110,6 +111,35 @@ Result<ActionResult> stopped_result(const ActionContext& context, Bus& bus, cons
 /// Holds the unit that an alias named at the start. Other names have no record.
 agent::StartRecord record_of(const ActionContext& context, const std::string& unit) {
   return {context, {"systemd", unit}};
+}
+
+/// Lists the sockets, timers and paths that the unit's last stop has stopped.
+agent::StartRecord triggers_of(const ActionContext& context, const std::string& unit) {
+  return {context, {"systemd", unit, "triggers"}};
+}
+
+void record_trigger(const ActionContext& context, const std::string& unit,
+                    const std::string& trigger) {
+  const std::string known = triggers_of(context, unit).read().value_or(" ");
+  if (known.find(" " + trigger + " ") == std::string::npos) {
+    triggers_of(context, unit).write(known + trigger + " ");
+  }
+}
+
+/// A socket cannot start while its service runs, so this precedes the start of the unit.
+Status restore_triggers(const ActionContext& context, Bus& bus, const std::string& unit,
+                        Deadline deadline) {
+  std::istringstream names(triggers_of(context, unit).read().value_or(""));
+  for (std::string trigger; names >> trigger;) {
+    if (const auto job = bus.start(trigger, deadline); !job) {
+      if (job.error().code == Errc::unavailable) {
+        return job.error();
+      }
+      context.log(agent::LogSeverity::warning, job.error().context);
+    }
+  }
+  triggers_of(context, unit).remove();
+  return Done{};
 }
 
 bool is_alias(const std::string& unit, const UnitState& state) {
@@ -296,6 +326,9 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
       reference.release();
       forget_failure(context, bus, unit, deadline);  // or systemd's start limit refuses a recovery
     }
+    if (const Status restored = restore_triggers(context, bus, unit, deadline); !restored) {
+      return restored.error();
+    }
     auto job = bus.start(unit, deadline);
     while (job && *job == "canceled") {  // Another client has replaced the job.
       job = bus.start(unit, deadline);
@@ -325,6 +358,9 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
                                           describe_stopped(unit, *after));
   });
   ActionResult result = end ? *end : failed(end.error());
+  if (!end && end.error().code == Errc::unavailable) {
+    result.kind = agent::FailureKind::outage;
+  }
   if (result.code == OcfExitCode::err_installed) {
     // A unit that does not exist leaves nothing behind.
     if (auto removed = remove_drop_in(unit); !removed) {
@@ -356,7 +392,11 @@ ActionResult UnitControl::stop_unit(const ActionContext& context, const std::str
   const auto end = with_bus<Done>(deadline, [&](Bus& bus) -> Status {
     UnitReference reference(bus, unit, deadline);
     abort_stranded_connections(context, bus, unit, deadline);
-    const auto after = stop_completely(context, bus, unit, escalation_, deadline);
+    const StopRules rules{
+        .escalation = escalation_,
+        .is_resource = [this](const std::string& other) { return is_resource(other); },
+        .on_trigger_stop = [&](const std::string& one) { record_trigger(context, unit, one); }};
+    const auto after = stop_completely(context, bus, unit, rules, deadline);
     if (!after) {
       return after.error().code == Errc::not_found ? Status(Done{}) : after.error();
     }
@@ -373,14 +413,15 @@ ActionResult UnitControl::stop_unit(const ActionContext& context, const std::str
   return end ? ActionResult::ok() : failed(end.error());
 }
 
-/// A member with a drop-in is a resource of its own.
+bool UnitControl::is_resource(const std::string& unit) const {
+  return ::access(drop_in_file(drop_in_root_, unit).c_str(), F_OK) == 0;
+}
+
 Result<std::vector<std::string>> UnitControl::members(Bus& bus, const std::string& unit,
                                                       Deadline deadline) const {
   auto found = members_of(bus, unit, deadline);
   if (found) {
-    std::erase_if(*found, [this](const std::string& member) {
-      return ::access(drop_in_file(drop_in_root_, member).c_str(), F_OK) == 0;
-    });
+    std::erase_if(*found, [this](const std::string& member) { return is_resource(member); });
   }
   return found;
 }
@@ -405,6 +446,24 @@ Result<ActionResult> UnitControl::check_members(const ActionContext& context, Bu
     context.set_notice(failure->text + ". Repair it, and start it with systemctl");
   }
   return ActionResult::ok();
+}
+
+ActionResult UnitControl::check_node(const ActionContext& context, const std::string& unit) const {
+  const Deadline deadline = own_deadline(context);
+  auto bus = connect_();
+  const auto state = bus ? (*bus)->unit_state(unit, deadline) : bus.error();
+  if (!state) {
+    return failed(state.error());
+  }
+  if (state->load_state != "loaded") {
+    return ActionResult::not_installed("systemd unit " + unit + " is " + state->load_state);
+  }
+  const auto device = missing_device(**bus, unit, deadline);
+  if (!device) {
+    return failed(device.error());
+  }
+  return device->empty() ? ActionResult::ok()
+                         : ActionResult::not_installed(unit + " requires the missing " + *device);
 }
 
 agent::WatchStart UnitControl::watch(const ActionContext& context, const std::string& unit,

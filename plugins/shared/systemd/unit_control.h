@@ -25,6 +25,9 @@ class UnitControl {
   agent::ActionResult start(const agent::ActionContext& context, const std::string& unit) const;
   agent::ActionResult stop(const agent::ActionContext& context, const std::string& unit) const;
   agent::ActionResult monitor(const agent::ActionContext& context, const std::string& unit) const;
+  /// Whether systemd is reachable and has the unit, and the devices exist that the unit requires.
+  agent::ActionResult check_node(const agent::ActionContext& context,
+                                 const std::string& unit) const;
   /// Watches the unit and its members.
   agent::WatchStart watch(const agent::ActionContext& context, const std::string& unit,
                           const agent::Watcher& watcher) const;
@@ -36,6 +39,7 @@ class UnitControl {
 
  private:
   agent::ActionResult stop_unit(const agent::ActionContext& context, const std::string& unit) const;
+  bool is_resource(const std::string& unit) const;
   Result<std::vector<std::string>> members(Bus& bus, const std::string& unit,
                                            Deadline deadline) const;
   Result<agent::ActionResult> check_members(const agent::ActionContext& context, Bus& bus,

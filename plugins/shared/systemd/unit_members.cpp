@@ -30,9 +30,9 @@ Result<Units> closure(const std::string& unit, Next next) {
 }
 
 bool had_worked(const UnitState& state) {
-  constexpr std::chrono::seconds kLongestFailingStart{10};
-  return state.was_up >= kLongestFailingStart || state.result == "signal" ||
-         state.result == "core-dump" || state.result == "oom-kill" || state.result == "watchdog";
+  constexpr std::chrono::seconds kProvenUptime{10};
+  return state.was_up >= kProvenUptime || state.result == "signal" || state.result == "core-dump" ||
+         state.result == "oom-kill" || state.result == "watchdog";
 }
 
 }  // namespace
@@ -62,6 +62,25 @@ Result<Units> members_of(Bus& bus, const std::string& unit, Deadline deadline) {
     all->erase(all->begin());
   }
   return all;
+}
+
+Result<std::string> missing_device(Bus& bus, const std::string& unit, Deadline deadline) {
+  std::string missing;
+  const auto searched = closure(unit, [&](const std::string& one) -> Result<Units> {
+    const auto state = bus.unit_state(one, deadline);
+    if (!state || activity(*state) == Activity::running) {
+      return state ? Result<Units>(Units()) : state.error();
+    }
+    auto required = bus.related(one, {"Requires", "BindsTo", "Requisite"}, deadline);
+    for (const std::string& other : required.value_or({})) {
+      if (other.ends_with(".device") &&
+          activity(bus.unit_state(other, deadline).value_or({})) != Activity::running) {
+        missing = other;
+      }
+    }
+    return required;
+  });
+  return searched ? Result<std::string>(missing) : searched.error();
 }
 
 Result<MemberFailure> failure_among(Bus& bus, const std::string& unit, const Units& members,

@@ -15,6 +15,9 @@ Result<std::vector<std::string>> stopped_with(Bus& bus, const std::string& unit,
 /// The units that `unit` starts and that stop with it, directly or through other members.
 Result<std::vector<std::string>> members_of(Bus& bus, const std::string& unit, Deadline deadline);
 
+/// A device that `unit` requires, directly or not, and that is missing. Empty if there is none.
+Result<std::string> missing_device(Bus& bus, const std::string& unit, Deadline deadline);
+
 struct MemberFailure {
   std::string text;  ///< empty: no member has failed
   /// A restart of the whole unit is worth its interruption: the member had worked, or nothing else

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <csignal>
-#include <optional>
+#include <iterator>
 #include <set>
 #include <utility>
 #include <vector>
@@ -40,18 +40,14 @@ bool is_down(const UnitState& state) {
 
 class Stopping {
  public:
-  Stopping(const agent::ActionContext& context, Bus& bus, std::string unit, Deadline deadline)
-      : context_(context), bus_(bus), unit_(std::move(unit)), deadline_(deadline) {}
+  Stopping(const agent::ActionContext& context, Bus& bus, std::string unit, const StopRules& rules,
+           Deadline deadline)
+      : context_(context), bus_(bus), unit_(std::move(unit)), rules_(rules), deadline_(deadline) {}
 
-  Result<UnitState> run(Escalation escalation) {
-    if (const Status requested = request(unit_, Ordering::kept); !requested) {
+  Result<UnitState> run() {
+    if (const Status requested = request_all(false); !requested) {
       return requested.error();
     }
-    auto units = stopped_with(bus_, unit_, deadline_);
-    if (!units) {
-      return units.error();
-    }
-    units_ = std::move(*units);
     for (;;) {
       const Result<std::string> remainder = advance();
       if (!remainder) {
@@ -66,7 +62,7 @@ class Stopping {
             formatted("cannot stop {}: {}. {}", unit_, *remainder,
                       refusal_.empty() ? "Increase the timeout of the stop operation" : refusal_));
       }
-      if (escalation == Escalation::signals) {
+      if (rules_.escalation == Escalation::signals) {
         escalate();
       }
       std::vector<std::string> names = units_;
@@ -78,6 +74,53 @@ class Stopping {
   }
 
  private:
+  /// The active units that could start `unit_` again, or that `unit_` has started as a socket.
+  Result<std::vector<std::string>> companions(bool is_repetition) {
+    const bool is_socket = unit_.ends_with(".socket");
+    const auto related = bus_.related(unit_, {is_socket ? "Triggers" : "TriggeredBy"}, deadline_);
+    if (!related) {
+      return related.error();
+    }
+    std::vector<std::string> active;
+    for (const std::string& other : *related) {
+      const auto state = bus_.unit_state(other, deadline_);
+      if (!state) {
+        return state.error();
+      }
+      if (activity(*state) != Activity::stopped &&
+          ((is_repetition && !is_socket) || !rules_.is_resource(other))) {
+        active.push_back(other);
+        if (!is_socket) {
+          rules_.on_trigger_stop(other);
+        }
+      }
+    }
+    return active;
+  }
+
+  Status request_all(bool is_repetition) {
+    auto roots = companions(is_repetition);
+    if (!roots) {
+      return roots.error();
+    }
+    roots->push_back(unit_);
+    for (const std::string& root : *roots) {
+      if (Status requested = request(root, Ordering::kept); !requested) {
+        return requested;
+      }
+    }
+    for (const std::string& root : *roots) {
+      const auto units = stopped_with(bus_, root, deadline_);
+      if (!units) {
+        return units.error();
+      }
+      std::ranges::copy_if(*units, std::back_inserter(units_), [this](const std::string& unit) {
+        return std::ranges::count(units_, unit) == 0;
+      });
+    }
+    return Done{};
+  }
+
   /// A refusal is no error, because the unit may be stopped anyway.
   Status request(const std::string& unit, Ordering ordering) {
     requested_ = Clock::now();
@@ -116,8 +159,8 @@ class Stopping {
     }
     jobs_ = std::move(*jobs);
     std::string remainder;
-    for (std::size_t index = 0; index < units_.size(); ++index) {
-      auto left = advance(units_[index], states[index]);
+    for (std::size_t index = 0; index < states.size(); ++index) {
+      auto left = advance(std::string(units_[index]), states[index]);
       if (!left) {
         return left;
       }
@@ -156,7 +199,7 @@ class Stopping {
       return Done{};
     }
     context_.log(LogSeverity::info, "repeating the stop of " + unit_);
-    return request(unit_, Ordering::kept);
+    return request_all(true);
   }
 
   /// At a shutdown, the stop job of each unit of the cluster waits for that of the daemon, which
@@ -246,9 +289,10 @@ class Stopping {
   const agent::ActionContext& context_;
   Bus& bus_;
   std::string unit_;
+  const StopRules& rules_;
   Deadline deadline_;
-  std::vector<std::string> units_;  ///< `unit_`, and those that stop with it
-  std::set<std::string> pending_;   ///< those of them that are not down
+  std::vector<std::string> units_{unit_};  ///< `unit_`, and those that stop with it
+  std::set<std::string> pending_;          ///< those of them that are not down
   std::vector<Job> jobs_;
   UnitState state_;
   Deadline requested_;
@@ -259,9 +303,9 @@ class Stopping {
 }  // namespace
 
 Result<UnitState> stop_completely(const agent::ActionContext& context, Bus& bus,
-                                  const std::string& unit, Escalation escalation,
+                                  const std::string& unit, const StopRules& rules,
                                   Deadline deadline) {
-  return Stopping(context, bus, unit, deadline).run(escalation);
+  return Stopping(context, bus, unit, rules, deadline).run();
 }
 
 Result<std::size_t> lingering_processes(Bus& bus, const std::string& unit, const UnitState& state,

@@ -70,7 +70,7 @@ const std::vector<Case> kCases = {
     {"LabelInNicAndApart", with({{"nic", "eth0:old"}, {"iflabel", "new"}})},
     {"LabelLongest", with({{"iflabel", "1234567890"}})},
     {.name = "LabelTooLong",
-     .parameters = with({{"iflabel", "muchtoolong"}}),
+     .parameters = with({{"iflabel", "muchtoolong"}, {"nic", "eth0"}}),
      .ours = kNothingToStop},
     {"NoPrefixRoute",
      with({{"cidr_netmask", "24"}, {"nic", "eth1"}, {"noprefixroute", "true"}}, "172.31.0.5")},

@@ -148,9 +148,7 @@ def procedures(dice, cluster):
     update = f"crm_resource -r {resource} -p colour -v c{dice.randrange(1000)}"
     refresh, cleanup = f"crm_resource --refresh -r {resource}", f"crm_resource --cleanup -r {resource}"
     begin, end = dice.choice(frames)
-    steps = [_procedure(begin, *work, end) for work in ((refresh,), (update, refresh), (update, refresh, cleanup))]
-    # After a recovered failure, Pacemaker's cleanup acts as a refresh and adopts the update. The cleanup of mainstay does not.
-    steps.append(_procedure(cleanup, begin, update, cleanup, end))
+    steps = [_procedure(begin, *work, end) for work in ((refresh,), (update, refresh), (update, refresh, cleanup), (update, cleanup))]
     steps.append(_procedure(f"crm_standby -N {node} -v on", f"crm_standby -N {node} -v off"))
     # Pacemaker drops its connections to remote nodes when it stops, and the other nodes need their quorum.
     if not cluster.remotes and len(cluster.members) == len(cluster.lab.hosts):

@@ -149,11 +149,12 @@ void Causes::on_command(Node& node, const Args& args) {
       world_.oracle.on_fault(Duration{0});
     }
     // 0.3.0 acts on the dependents of a resource before its probe on a remote node has ended.
-    const bool outruns_probes = args[0] == "restart" && args.back() == "--all" &&
-                                !world_.remotes.empty() &&
-                                std::ranges::any_of(world_.nodes, [](const Node& each) {
-                                  return each.daemon && each.daemon->level() < controller::kLevel;
-                                });
+    const bool outruns_probes =
+        args[0] == "restart" && args.back() == "--all" && !world_.remotes.empty() &&
+        std::ranges::any_of(world_.nodes, [](const Node& each) {
+          return each.daemon &&
+                 !supports(each.daemon->level(), controller::Feature::lasting_evidence);
+        });
     moves_everything_ = moves_everything_ || outruns_probes;
     if (starves_watchdog || !is_restart_seamless()) {
       add_cluster(Duration{0});

@@ -24,6 +24,15 @@ model::ActionRequest request_of(const executor::RunFrame& frame) {
   return request;
 }
 
+executor::Ending ending_of(const model::ActionOutcome& outcome) {
+  if (outcome.status == model::OperationStatus::timed_out) {
+    return executor::Ending::timed_out;
+  }
+  return outcome.failure_kind == model::FailureKind::outage     ? executor::Ending::outage
+         : outcome.failure_kind == model::FailureKind::impaired ? executor::Ending::impaired
+                                                                : executor::Ending::done;
+}
+
 }  // namespace
 
 std::string agent_catalog(const World& world) {
@@ -116,7 +125,7 @@ void AgentHost::run(const executor::RunFrame& frame) {
   }
   executor::EndedFrame ended{
       .id = frame.id,
-      .ending = hangs ? executor::Ending::timed_out : executor::Ending::done,
+      .ending = ending_of(outcome),
       .exit_code = outcome.exit_code,
       .watched = !is_fencing && frame.interval > Duration{0} && world().scenario.has("watched"),
       .reason = {},

@@ -191,6 +191,12 @@ void send_hint(World& /*world*/, Node& node, const Step& step) {
   }
 }
 
+void lose_link(World& world, Node& node, const Step& step) {
+  mark<Fault::link_down>(world, node, step);
+  send_hint(world, node, step);
+  world.loop.after(step.duration, [&world, &node, step] { send_hint(world, node, step); });
+}
+
 void kill_service(World& world, Node& /*node*/, const Step& step) {
   for (Node* machine : world.machines) {
     if (machine->services.erase(subject_of(step)) > 0) {
@@ -239,6 +245,10 @@ const std::map<std::string, FaultKind>& fault_kinds() {
       {"agent-error", {mark<Fault::agent_error>, Reach::resource}},
       {"agent-hang", {mark<Fault::agent_hang>, Reach::resource}},
       {"agent-missing", {remove_agent, Reach::resource}},
+      {"link-down", {lose_link, Reach::resource}},
+      {"storage-missing", {mark<Fault::storage_missing>, Reach::resource}},
+      {"service-fragile", {mark<Fault::service_fragile>, Reach::resource}},
+      {"service-bound", {mark<Fault::service_bound>, Reach::nothing}},
       {"service-crash", {kill_service, Reach::resource}},
       {"service-crash-respawn", {respawn_service, Reach::resource}},
       {"device-unreachable", {mark<Fault::device_error>, Reach::resource}},

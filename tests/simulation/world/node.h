@@ -43,6 +43,10 @@ enum class Fault : std::uint8_t {
   agent_missing,
   agent_exit,  ///< The subject is ACTION:RESOURCE, and the value is the exit code.
   agent_slow,
+  link_down,
+  storage_missing,
+  service_fragile,
+  service_bound,
   device_error,
   device_hang,
   // These belong to the target of a fencing operation. The subject is the device.

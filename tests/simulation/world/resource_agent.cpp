@@ -4,7 +4,9 @@
 #include <optional>
 #include <string>
 
+#include "core/model/setback.h"
 #include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/world/agent_host.h"
 #include "tests/simulation/world/world.h"
 
 namespace mainstay::simulation {
@@ -61,6 +63,15 @@ int monitor_code(World& world, const Node& node, const std::string& resource) {
   return service->second.promoted ? model::kOcfRunningPromoted : model::kOcfOk;
 }
 
+void end_service(World& world, Node& node, const std::string& resource) {
+  if (node.services.erase(resource) > 0) {
+    for (AgentHost* host : node.agent_hosts) {
+      host->on_service_changed(resource);
+    }
+  }
+  world.update_guests();
+}
+
 /// Changes the world at the beginning of an action, whatever its result will be.
 void begin_action(World& world, Node& node, const model::ActionRequest& request, Duration took) {
   const std::string& resource = request.resource;
@@ -68,6 +79,9 @@ void begin_action(World& world, Node& node, const model::ActionRequest& request,
     node.services.try_emplace(resource, Service{.ready = world.loop.now() + took});
   } else if (request.action == "promote" && node.services.contains(resource)) {
     node.services.at(resource).promoted = true;
+  } else if (request.action == "stop" && resource == "C" &&
+             node.suffers(Fault::service_bound, "B")) {
+    end_service(world, node, "B");
   }
   world.update_guests();
   world.oracle.check_exclusive(node);
@@ -85,7 +99,10 @@ void migrate(World& world, Node& source, const model::ActionRequest& request) {
 void complete_action(World& world, Node& node, AgentContext& context,
                      const model::ActionRequest& request) {
   const std::string& resource = request.resource;
-  if (request.action == "stop") {
+  if (request.action == "start" && node.suffers(Fault::service_fragile, primitive_of(resource))) {
+    world.loop.after(Duration{300},
+                     [&world, &node, resource] { end_service(world, node, resource); });
+  } else if (request.action == "stop") {
     node.services.erase(resource);
   } else if (request.action == "demote" && node.services.contains(resource)) {
     node.services.at(resource).promoted = false;
@@ -136,6 +153,11 @@ AgentRun run_agent(World& world, Node& node, AgentContext& context,
     took =
         Duration{node.value_of(Fault::agent_slow, primitive_of(resource)).value_or(took.count())};
   }
+  if (request.action == "start" && node.suffers(Fault::storage_missing, primitive_of(resource))) {
+    AgentRun run(model::kOcfErrInstalled, took);
+    run.outcome.failure_kind = model::FailureKind::outage;
+    return run;
+  }
   if (changes) {
     begin_action(world, node, request, took);
   }
@@ -152,10 +174,20 @@ AgentRun run_agent(World& world, Node& node, AgentContext& context,
              : run_working_agent(world, node, context, request, took);
 }
 
+AgentRun check_node(World& world, const Node& node, const std::string& primitive) {
+  world.counters.add(formatted("check:{}:{}", primitive, node.name));
+  const bool lacks =
+      node.suffers(Fault::link_down, primitive) || node.suffers(Fault::storage_missing, primitive);
+  return {lacks ? model::kOcfErrInstalled : model::kOcfOk, world.random.milliseconds(1, 10)};
+}
+
 }  // namespace
 
 AgentRun run_resource_agent(World& world, Node& node, AgentContext& context,
                             const model::ActionRequest& request) {
+  if (request.action == model::kNodeCheckTask) {
+    return check_node(world, node, primitive_of(request.resource));
+  }
   world.oracle.before_action(node, request);
   AgentRun run = run_agent(world, node, context, request);
   if (world.scenario.has("reloadable")) {
@@ -167,6 +199,13 @@ AgentRun run_resource_agent(World& world, Node& node, AgentContext& context,
   node.deserves_fencing =
       node.deserves_fencing || (fences && run.outcome.exit_code != model::kOcfOk);
   world.oracle.on_action(node, request, run.outcome);
+  // The oracle has seen a success, which the cluster must also make of this result.
+  if ((request.action == "start" || request.action == "monitor") &&
+      run.outcome.exit_code == model::kOcfOk &&
+      node.suffers(Fault::link_down, primitive_of(request.resource))) {
+    run.outcome.exit_code = model::kOcfErrGeneric;
+    run.outcome.failure_kind = model::FailureKind::impaired;
+  }
   const std::string name =
       request.action == "notify"
           ? formatted("{}-{}", request.meta.at("notify_type"), request.meta.at("notify_operation"))

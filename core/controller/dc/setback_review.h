@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// The DC's work between transitions: it lifts the bans whose cause has passed.
+#pragma once
+
+#include <optional>
+
+#include "core/controller/dc/outages.h"
+#include "core/controller/dc/start_retries.h"
+#include "core/controller/transition/transition.h"
+
+namespace mainstay::controller {
+
+/// It changes only the CIB, so a new DC continues from there.
+class SetbackReview {
+ public:
+  /// There is a new transition, whose graph has the current setbacks.
+  void restart() {
+    due_ = TimePoint{};
+    is_new_ = true;
+  }
+  void take_check(Context& node, const OperationResult& check);
+  /// Does what is due, and arms Timer::setbacks. `transition` must be up to date.
+  void run(Context& node, const Transition& transition, const Outages::Forecast& forecast);
+
+ private:
+  Outages outages_;
+  StartRetries retries_;
+  std::optional<TimePoint> due_;
+  bool is_new_ = false;
+};
+
+}  // namespace mainstay::controller
