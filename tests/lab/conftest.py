@@ -35,6 +35,10 @@ def pytest_addoption(parser):
     add("--fault", action="append", help="storage: only this fault; may be repeated")
     add("--load-minutes", type=int, default=10, help="fast_failover: duration of the load (default: 10)")
     add("--power-cuts", type=int, default=30, help="power_cuts: their number (default: 30)")
+    add("--compare", action="store_true", help="ordinary_life: compare with Pacemaker, which runs if it has no saved outcome")
+    add("--resume", action="store_true", help="ordinary_life: use the saved outcomes of mainstay")
+    add("--results", default=f"{ROOT}/out/life", metavar="DIRECTORY", help="ordinary_life: for outcomes and logs (default: out/life)")
+    add("--labs", type=int, default=6, help="ordinary_life: number of trials at once (default: 6)")
     add("--gtest-filter", default="Nfs*:Fuse*", help="nfs: the cases of component_parity to run")
 
 

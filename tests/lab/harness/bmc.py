@@ -140,6 +140,9 @@ class Bmcs:
         """As somebody who presses the button; nothing happens if it is on or boots already."""
         self._switch(self._lab.hosts[host], "set", "power", ["1"])
 
+    def switch_off(self, host):
+        self._switch(self._lab.hosts[host], "set", "power", ["0"])
+
     def boot(self, host):
         """Returns when the host has booted, whether or not fencing has already switched it on."""
         self.switch_on(host)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Asks ADDRESS for its page every 5 ms and appends "CLOCK_MONOTONIC-ns HOST" to FILE for every answer of 200.
 
+An optional third argument is another interval, in milliseconds.
 A request is its own connection and starts on time whether or not earlier ones have been answered, so a gap is as long as
 it was. One that is refused, cut off, or not answered after a second is lost: "NS-when-it-was-asked !WHY".
 If this program is stalled, for example by the disk, that second begins again, because it could not send or read anything.
@@ -15,15 +16,15 @@ import socket
 import sys
 import time
 
-INTERVAL_NS = 5_000_000
+INTERVAL_MS = 5
 GIVE_UP_NS = 1_000_000_000
 STALL_NS = 500_000_000
 REQUEST = b"GET / HTTP/1.0\r\n\r\n"
 
 
 class Asker:
-    def __init__(self, address, record):
-        self.address, self.record = address, record
+    def __init__(self, address, record, interval_ns):
+        self.address, self.record, self.interval_ns = address, record, interval_ns
         self.epoll = select.epoll()
         self.open = {}
 
@@ -81,7 +82,7 @@ class Asker:
                 if now - due > STALL_NS:
                     resumed = now
                 self.ask(now)
-                due = max(due + INTERVAL_NS, now)
+                due = max(due + self.interval_ns, now)
                 for number in [n for n, entry in self.open.items() if now - max(entry[1], resumed) > GIVE_UP_NS]:
                     self.lost(self.open[number][1], "no answer")
                     self.close(number)
@@ -94,7 +95,7 @@ class Asker:
 def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     with open(sys.argv[2], "a", encoding="utf-8") as record:
-        Asker(sys.argv[1], record).run()
+        Asker(sys.argv[1], record, 1_000_000 * (int(sys.argv[3]) if sys.argv[3:] else INTERVAL_MS)).run()
 
 
 if __name__ == "__main__":

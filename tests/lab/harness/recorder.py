@@ -8,7 +8,7 @@ import sys
 
 
 class Recorder:
-    """Lives from start() to stop(); `program` is called with the address and the file `record`."""
+    """Lives from start() to stop(); `program` is called with the address, the file `record` and further arguments."""
 
     def __init__(self, lab, program, record):
         self.lab = lab
@@ -16,9 +16,9 @@ class Recorder:
         self._program = os.path.join(os.path.dirname(os.path.abspath(__file__)), program)
         self._process = None
 
-    def start(self, address):
+    def start(self, address, *arguments):
         self._process = subprocess.Popen(
-            ["ip", "netns", "exec", self.lab.network.client, sys.executable, "-I", self._program, address, self.record],
+            ["ip", "netns", "exec", self.lab.network.client, sys.executable, "-I", self._program, address, self.record, *arguments],
             stdin=subprocess.DEVNULL, start_new_session=True)
 
     def stop(self):
