@@ -112,6 +112,8 @@ class Cluster:
     def _boot(self, service):
         for host in self.lab.hosts.values():
             shutil.copy(f"{os.path.dirname(__file__)}/app", f"{host.root}/usr/local/bin/app")
+            # The default key exchange would take a third of a trial's processor time.
+            files.write(host.root, "/root/.ssh/config", "KexAlgorithms curve25519-sha256\n")
             files.link(host.root, "/usr/local/bin/worker", "/bin/sleep")
             for path, text in service.files.items():
                 files.write(host.root, path, text)

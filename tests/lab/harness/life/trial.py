@@ -6,6 +6,7 @@ import time
 from dataclasses import dataclass
 from datetime import datetime
 
+from ..host import Host
 from ..lab import Lab
 from ..process import call
 from .cluster import NODES, Cluster, other
@@ -74,9 +75,13 @@ def _measure(cluster, situation, note):
                    sorted(lasting), can_move)
 
 
-def run_trial(situation, manager, package, timing, log_path):
-    """Returns the Outcome. The log gets the steps and the journals of both nodes, merged by time."""
-    with open(log_path, "w", encoding="utf-8", buffering=1) as log, Lab(NODES, [package]) as lab, contextlib.ExitStack() as cleanup:
+def run_trial(situation, manager, image, timing, log_path):
+    """Returns the Outcome. `image` is a root directory with mainstay installed. The log gets the steps and the journals of both nodes."""
+    class ImageHost(Host):
+        def base_directory(self):
+            return image
+
+    with open(log_path, "w", encoding="utf-8", buffering=1) as log, Lab(NODES, kind=ImageHost) as lab, contextlib.ExitStack() as cleanup:
         def note(text):
             print(f"{datetime.now():%H:%M:%S.%f} {text}", file=log)
 

@@ -50,6 +50,7 @@ def verdict(mainstay, pacemaker):
 
 def violations(outcome, situation):
     """The ways in which an outcome is unacceptable, whatever Pacemaker does and however long the outage was."""
-    acceptable = Outcome(downtime=outcome.downtime, fencings=situation.fencings,
+    # A fenced node stays out of the cluster, because the cluster does not start at boot.
+    acceptable = Outcome(downtime=outcome.downtime, fencings=situation.fencings, can_move=None if situation.fencings else True,
                          second_copies=outcome.second_copies if situation.starts_second_copy else [])
     return harms(outcome, acceptable)
