@@ -63,7 +63,7 @@ set_tests_properties(night_automation night_clients night_corosync_settings nigh
 
 # These are long, and they need both processor cores or depend on timing.
 set_tests_properties(night_fast_failover night_switchover_benchmark night_nfs night_shell_agents night_script_events night_watchdog night_power_cuts
-  night_fault_injection_2 night_fault_injection_3 night_fault_injection_without_fencing
+  night_ordinary_life night_fault_injection_2 night_fault_injection_3 night_fault_injection_without_fencing
   night_generated_parity_2 night_generated_parity_3 night_generated_parity_remote
   night_first_month_drbd night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
   PROPERTIES RUN_SERIAL ON TIMEOUT 7200)

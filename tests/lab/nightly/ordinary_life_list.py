@@ -7,7 +7,7 @@ A source documents the event or the behavior that a situation relies on. harness
 from harness.life.machine_steps import (bmc_restarts, fake_clock, fill, freeze, lose_power, memory_pressure, pause, reboot, slow_power_off,
                                         small_var, step_clock, stutter)
 from harness.life.network_steps import carrier_loss, drop_packets, ifdown, link, name_server, open_download, use_networkd
-from harness.life.services import APACHE_OCF, APACHE_UNIT, APP, APP_AND_WORKER, APP_SOCKET, APP_TARGET, FILE_SYSTEM
+from harness.life.services import APACHE_OCF, APACHE_UNIT, APP, APP_AND_WORKER, APP_IN_TARGET, APP_SOCKET, APP_UMBRELLA, FILE_SYSTEM
 from harness.life.situation import ACTIVE, BOTH, NODE1, NODE2, Situation
 from harness.life.steps import (admin, attempt, await_service, background, drop_in, kill_main, move, run, sleep, standby, start_at_boot,
                                 unstandby)
@@ -56,7 +56,8 @@ NETWORK = [
               [admin("crm_resource -r VIP --meta -p target-role -v Stopped"), link(BOTH, SERVICE, "down"), sleep(5),
                admin("crm_resource -r VIP --meta -p target-role -v Started"), sleep(8), link(BOTH, SERVICE, "up")]),
     Situation("networkd_restarts_on_both_nodes", "https://github.com/systemd/systemd/issues/12050", APACHE_UNIT,
-              repeat(2, run(BOTH, "systemctl restart systemd-networkd"), sleep(5)), prepare=[use_networkd()]),
+              [run(BOTH, "systemctl restart systemd-networkd"), sleep(3), run(BOTH, "networkctl reconfigure eth1")],
+              prepare=[use_networkd()]),
     Situation("networkd_drops_addresses_without_carrier", "systemd.network(5), IgnoreCarrierLoss=", APACHE_UNIT,
               [carrier_loss(BOTH, SERVICE, 3)], prepare=[use_networkd()]),
     Situation("ifdown_and_ifup_on_the_active_node", "https://github.com/acassen/keepalived/issues/1092", APACHE_UNIT,
@@ -125,9 +126,15 @@ THE_SERVICE = [
               prepare=[drop_in(BOTH, "app", "[Service]\nRestart=on-failure\nRestartSec=2")]),
     Situation("socket_activates_the_unit_again", "systemd.socket(5)", APP_SOCKET,
               [kill_main(NODE1, "app"), sleep(3), attempt(NODE1, "systemctl stop app.service"), sleep(3), move()]),
-    Situation("target_moves_while_its_part_stops_slowly", "systemd.unit(5), PartOf=", APP_TARGET, [move()],
+    Situation("socket_activated_unit_crashes", "systemd.socket(5)", APP_SOCKET,
+              repeat(6, attempt(ACTIVE, "pkill -KILL -x app"), sleep(3)), spare_node=False),
+    # Pacemaker 2.1.5 cannot start a target as a resource, so the target is outside the cluster, and the umbrella is a service.
+    Situation("target_of_the_unit_is_restarted", "systemd.unit(5), PartOf=", APP_IN_TARGET,
+              [attempt(NODE1, "systemctl start site.target; systemctl restart site.target"), sleep(3),
+               attempt(NODE1, "systemctl stop site.target; sleep 1; systemctl start site.target")]),
+    Situation("umbrella_unit_moves_while_its_part_stops_slowly", "systemd.unit(5), PartOf=", APP_UMBRELLA, [move()],
               prepare=[drop_in(NODE1, "app", "[Service]\nExecStop=/bin/sleep 8")]),
-    Situation("bound_units_move_four_times", "systemd.unit(5), BindsTo=", APP_AND_WORKER, repeat(4, move()),
+    Situation("bound_units_move_four_times", "systemd.unit(5), BindsTo=", APP_AND_WORKER, repeat(4, move(), admin("crm_resource --wait")),
               prepare=[drop_in(BOTH, "app", "[Unit]\nBindsTo=worker.service")]),
     Situation("required_unit_is_restarted", "systemd.unit(5), Requires=", APP_AND_WORKER,
               repeat(4, attempt(ACTIVE, "systemctl restart app"), sleep(3)),
@@ -144,6 +151,10 @@ ADMINISTRATION = [
     Situation("systemctl_stop_and_start", "systemctl(1), --job-mode=", APACHE_UNIT,
               each(("", "", "sleep 0.005;", "sleep 0.01;", "sleep 0.02;") * 2,
                    lambda gap: [attempt(ACTIVE, f"systemctl stop apache2; {gap} systemctl start apache2"), sleep(2.5)])),
+    Situation("systemctl_start_while_the_cluster_stops_the_unit", "systemctl(1), --job-mode=", APP,
+              [standby(NODE1), run(NODE1, "until [ $(systemctl is-active app) = deactivating ]; do sleep 0.1; done"),
+               attempt(NODE1, "systemctl start app"), await_service(NODE2), unstandby(NODE1)],
+              prepare=[drop_in(NODE1, "app", "[Service]\nExecStop=/bin/sleep 4")]),
     Situation("systemctl_restart_of_a_slow_unit", "systemctl(1), restart", APP, [attempt(NODE1, "systemctl restart app")],
               prepare=[drop_in(BOTH, "app", "[Service]\nExecStartPre=/bin/sleep 3\nExecStop=/bin/sleep 1")]),
     Situation("systemctl_stop_and_no_start", "systemctl(1), stop", APACHE_UNIT, [run(NODE1, "systemctl stop apache2")]),
@@ -151,9 +162,9 @@ ADMINISTRATION = [
               [attempt(NODE1, "apache2ctl stop; sleep 2; apache2ctl start")]),
     Situation("systemctl_start_on_the_passive_node", "crm_resource(8), --refresh", APACHE_UNIT,
               [run(NODE2, "systemctl start apache2"), sleep(2), admin("crm_resource --refresh")], starts_second_copy=True),
-    Situation("debug_start_and_cleanup", "crm_resource(8), --force-start", APACHE_UNIT,
-              [run(BOTH, f"echo Lisen 81 >{TYPO}"), run(NODE1, "systemctl stop apache2"), sleep(20), run(BOTH, f"rm {TYPO}"),
-               run(NODE2, "crm_resource -r Web --force-start"), admin("crm_resource --cleanup")]),
+    Situation("repair_and_start_by_hand_before_the_cleanup", "crm_resource(8), --cleanup", APACHE_UNIT,
+              [run(BOTH, f"echo Lisen 81 >{TYPO}"), run(NODE1, "systemctl stop apache2"), sleep(30), run(BOTH, f"rm {TYPO}"),
+               run(NODE1, "systemctl start apache2"), admin("crm_resource --cleanup")]),
     Situation("unit_is_masked_during_an_upgrade", "systemctl(1), mask", APACHE_UNIT,
               [attempt(NODE1, "systemctl mask --now apache2; sleep 2; systemctl unmask apache2; systemctl start apache2")]),
     Situation("apache_package_is_upgraded", "dpkg-reconfigure(8)", APACHE_UNIT,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Three situations of ordinary life, at the same time. nightly/ordinary_life.py runs all of them."""
+"""A few situations of ordinary life, at the same time. nightly/ordinary_life.py runs all of them."""
 
 from nightly.ordinary_life_list import SITUATIONS
 import pytest
@@ -11,7 +11,8 @@ from harness.life.verdict import violations
 from harness.managed_cluster import MAINSTAY
 from harness.running import ROOT
 
-NAMES = ("switch_restarts_for_15s", "unit_dies_300ms_after_each_start", "systemctl_stop_and_start")
+NAMES = ("switch_restarts_for_15s", "unit_dies_300ms_after_each_start", "systemctl_stop_and_start",
+         "systemctl_start_while_the_cluster_stops_the_unit")
 # mainstay detects these faults by events, so the trials need not span a monitor interval.
 TIMING = Timing(lead=0, stable=4, limit=20, move_limit=20, busy_limit=60)
 

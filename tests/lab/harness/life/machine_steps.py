@@ -95,7 +95,8 @@ def bmc_restarts(cluster, node, seconds):
 def small_var(cluster, which):
     """Moves the directories of /var that the cluster and Apache write to the file system /small. The journal stays readable."""
     run_on(cluster, which, f"set -e; mkdir /small; mount -t tmpfs -o size=32M small /small; for directory in {VAR}; do "
-                           "cp -a --parents $directory /small; mount --bind /small$directory $directory; done")
+                           "mkdir -p /small$directory; cp -aT $directory /small$directory; "
+                           "mount --bind /small$directory $directory; done")
 
 
 @step

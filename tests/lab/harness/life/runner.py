@@ -5,7 +5,9 @@ import multiprocessing
 import signal
 import sys
 
+from ..errors import LabError
 from ..lab import Lab
+from ..managed_cluster import read_lines
 from .trial import run_trial
 
 
@@ -17,8 +19,11 @@ def _set_signals():
 
 
 def _run_and_save(results, situation, manager, image, timing):
+    log = results.path(situation, manager, "log")
     try:
-        results.save(situation, manager, run_trial(situation, manager, image, timing, results.path(situation, manager, "log")))
+        results.save(situation, manager, run_trial(situation, manager, image, timing, log))
+        if any("event=invariant_violated" in line for line in read_lines(log)):
+            raise LabError(f"an invariant was violated; see {log}")
     except KeyboardInterrupt:  # The Lab has received SIGTERM, and has removed its hosts.
         sys.exit(1)
     finally:

@@ -34,6 +34,10 @@ APP_AND_WORKER = Service(_group(Web="systemd:app", Worker="systemd:worker"), {
 APP_SOCKET = Service(_group(Socket="systemd:app.socket", Web="systemd:app.service"), {
     f"{UNITS}/app.service": APP_UNIT,
     f"{UNITS}/app.socket": "[Socket]\nListenStream=80\n"})
-APP_TARGET = Service(_behind_address("systemd:site.target"), {
+APP_IN_TARGET = Service(_behind_address("systemd:app"), {
     f"{UNITS}/app.service": f"[Unit]\nPartOf=site.target\n{APP_UNIT}",
-    f"{UNITS}/site.target": "[Unit]\nWants=app.service\nAfter=app.service\n"})
+    f"{UNITS}/site.target": "[Unit]\nWants=app.service\n"})
+# This is the layout of Debian's postgresql.service.
+APP_UMBRELLA = Service(_behind_address("systemd:site"), {
+    f"{UNITS}/app.service": f"[Unit]\nPartOf=site.service\nBefore=site.service\n{APP_UNIT}",
+    f"{UNITS}/site.service": "[Unit]\nWants=app.service\n[Service]\nType=oneshot\nExecStart=/bin/true\nRemainAfterExit=on\n"})
