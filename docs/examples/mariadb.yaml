@@ -12,7 +12,11 @@ resources:
     clone:
       db:
         agent: ocf:heartbeat:mariadb
-        parameters: {node_list: node1 node2, replication_user: replicator, replication_passwd: {env: REPLICATION_PASSWORD}}
+        parameters:
+          binary: /usr/sbin/mariadbd
+          node_list: node1 node2
+          replication_user: replicator
+          replication_passwd: {env: REPLICATION_PASSWORD}
         operations:
           monitor:
             - {interval: 4s, timeout: 30s}

@@ -63,6 +63,9 @@ class Month:
 
     def switch_over(self, command):
         old = self.service.primary()
+        if self.guide.replica_is_current:
+            how_to.run(self.service.type_until, self.guide.page, "Check the replica before a switchover",
+                       {"the primary": old, "the replica": other(old)}, expect=self.guide.replica_is_current)
         self.service.type(old, command)
         self.admin.claim(self.service.primary() != old, f"the service has left {old}")
 

@@ -14,12 +14,13 @@ class Guide:
     address: str          # the resource of the address to which the client connects
     write: str            # on the client: writes the record $n; exit code 0 means acknowledged
     read: str             # prints all records; on the client, or on each of `stores`
-    kill: str             # on a node: kills the server
+    kill: str             # on a node: kills only the server process, as a crash does, and not its supervisor
     rejoin: str = ""      # the section that repairs a node which has lost its power while it had the address
     stores: tuple = ()    # the web servers, whose logs have the records
     prepare: str = ""     # on each node, before the page's commands
     create: str = "true"  # creates the table; on the client, or with `requires_kernel` on the primary
     replicates: tuple = ()       # patterns in the output of "Check replication" when the replica is up to date
+    replica_is_current: tuple = ()  # the same for "Check the replica before a switchover"
     refused: str = ""            # a command that the page describes as refused
     has_replica: bool = True
     replica: str = ""                   # the resource that crashes on the other node, if it is not `resource`
@@ -33,14 +34,15 @@ REQUEST = "curl --silent --fail --max-time 1 --output /dev/null http://192.168.5
 REQUESTS = r"grep -oP 'record=\K[0-9]+' /var/log/apache2/access.log"
 GETTING_STARTED = Guide(
     name="getting_started", page="getting-started.md", packages=(), set_up=(), resource="Web", address="VIP",
-    write=REQUEST, read=REQUESTS, stores=("node1", "node2"), kill="systemctl kill --signal=SIGKILL apache2", has_replica=False,
+    write=REQUEST, read=REQUESTS, stores=("node1", "node2"), has_replica=False,
+    kill="systemctl kill --kill-whom=main --signal=SIGKILL apache2",
     # Apache logs a request after its response.
     is_synchronous=False)
 
 HAPROXY = Guide(
     name="haproxy", page="haproxy", packages=("haproxy",), set_up=("Configure HAProxy", "Create the resources"),
     resource="haproxy", address="haproxy-vip", write=REQUEST, read=REQUESTS, stores=("web1", "web2"),
-    kill="systemctl kill --signal=SIGKILL haproxy", rejoin="Recover a failed node")
+    kill="kill -KILL $(pgrep --parent $(systemctl show -P MainPID haproxy))", rejoin="Recover a failed node")
 
 DATABASE_SECTIONS = ("Prepare the servers", "Create the resources")
 PGDATA = "/var/lib/postgresql/15/main"
@@ -61,16 +63,17 @@ SQL = "mariadb --connect-timeout=1 -h 192.168.56.20 -u app -pAPP_PASSWORD -Nse"
 MARIADB = Guide(
     name="mariadb", page="mariadb", packages=("mariadb-server", "bc"), set_up=DATABASE_SECTIONS, resource="db", address="db-vip",
     replicates=(r"readable\s+: 1", r"^Rpl_semi_sync_master_clients\s+1$", r"^Rpl_semi_sync_master_status\s+ON$"),
+    replica_is_current=(r"Slave_IO_Running: Yes$", r"Slave_SQL_Running: Yes$", r"Seconds_Behind_Master: 0$"),
     create=f"{SQL} 'CREATE TABLE shop.written (n INTEGER PRIMARY KEY)'",
     write=f'{SQL} "INSERT INTO shop.written VALUES ($n)"',
     read=f"{SQL} 'SELECT n FROM shop.written'",
-    kill="kill -KILL $(ps -o ppid= $(cat /run/mysqld/mysqld.pid)) $(cat /run/mysqld/mysqld.pid)",
+    kill="kill -KILL $(cat /run/mysqld/mysqld.pid)",
     rejoin="Rejoin a failed primary", may_diverge=True, refused="mainstay resource move db-clone --promoted")
 
 REDIS_CLIENT = "REDISCLI_AUTH=REDIS_PASSWORD redis-cli -h 192.168.56.30"
 REDIS = Guide(
     name="redis", page="redis", packages=("redis-server",), set_up=DATABASE_SECTIONS, resource="cache", address="cache-vip",
-    replicates=(r"master-cache", r"^slave0:.*state=online"),
+    replicates=(r"master-cache", r"^slave0:.*state=online"), replica_is_current=(r"^slave0:.*state=online.*lag=[01]\s*$",),
     create=f"{REDIS_CLIENT} PING | grep PONG",
     # If a replica is connected, it must also acknowledge the write.
     write=f"printf 'SADD written %s\\nWAIT 1 500\\nINFO replication\\n' $n | {REDIS_CLIENT} --no-raw | awk "
