@@ -58,7 +58,7 @@ class Agents(unittest.TestCase):
                     self.assertEqual(self.failed(f"{BUILD}/lib/mainstay/agents/{plugin}.so", *parameters), {})
 
     def test_plugins_that_were_built_against_released_headers_pass(self):
-        for version in ("0.1.0", "0.2.0", "0.3.0"):
+        for version in ("0.1.0", "0.2.0", "0.3.0", "0.4.0"):
             packages = list(RELEASED.glob(f"**/mainstay_{version}_*.deb"))
             if not packages:
                 self.skipTest(f"{RELEASED} has no package of {version}")

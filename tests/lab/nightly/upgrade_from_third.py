@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The rolling upgrade of scenarios/upgrade.py from 0.3.0, beginning with the node that has the address and the promoted instance."""
+"""The rolling upgrade of scenarios/upgrade.py from 0.3.0, in both orders of the nodes."""
 
 import pytest
 
@@ -11,6 +11,11 @@ RELEASE = "0.3.0"
 @pytest.fixture
 def debs(pytestconfig):
     return released_debs(f"{pytestconfig.option.released}/{RELEASE}")
+
+
+@pytest.mark.parametrize("node_count", [2, 3])
+def test_upgrade(lab, admin, package):
+    Upgrade(lab, admin, package, RELEASE, moving=False).tell()
 
 
 @pytest.mark.parametrize("node_count", [3])

@@ -8,8 +8,8 @@ new release's daemon is killed again and again. The service network tells whethe
 The log of a script agent, Apache's unit and the BMCs show that nothing was started, stopped, demoted or fenced.
 
 The upgrade commands are read from docs/upgrading.md.
-This module and nightly/upgrade_from_third.py upgrade from 0.3.0, nightly/upgrade_from_second.py from 0.2.0, and
-nightly/upgrade_from_first.py from 0.1.0.
+This module and nightly/upgrade_from_fourth.py upgrade from 0.4.0, nightly/upgrade_from_third.py from 0.3.0,
+nightly/upgrade_from_second.py from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0.
 They skip if --released lacks the packages.
 """
 
@@ -33,7 +33,7 @@ from harness.writers import Writers
 PAGE = "docs/upgrading.md"
 VIP = "192.168.56.10"
 FIRST_RELEASE = "0.1.0"
-PREVIOUS_RELEASE = "0.3.0"
+PREVIOUS_RELEASE = "0.4.0"
 KILLS = 5  # of the daemon, on a cluster whose services stayed
 AGENT = "/usr/lib/x86_64-linux-gnu/mainstay/agents/hello.so"
 
