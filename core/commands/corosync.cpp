@@ -145,9 +145,12 @@ int sync_conf(const Invocation& invocation) {
 }
 
 int reload(const Invocation& invocation) {
-  return invocation.args == Strings{"corosync"}
-             ? run_program({"corosync-cfgtool", "-R"})
-             : print_usage_error("'cluster reload' requires the argument 'corosync'");
+  if (invocation.args != Strings{"corosync"}) {
+    return print_usage_error("'cluster reload' requires the argument 'corosync'");
+  }
+  // The tool reports a stopped corosync and an invalid file. The step also updates the ping timers.
+  const int code = run_program({"corosync-cfgtool", "-R"});
+  return code != kDone ? code : execute({reload_corosync(host_name())});
 }
 
 int link_add(const Invocation& invocation) {

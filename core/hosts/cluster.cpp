@@ -30,6 +30,14 @@ void append(Procedure& procedure, Procedure more) {
 
 }  // namespace
 
+HostStep reload_corosync(const std::string& host) {
+  return {.announced = {},
+          .hosts = {host},
+          .action = NodeCommand{"reload-corosync"},
+          .done = "Corosync configuration reloaded",
+          .failure = "unable to reload corosync.conf"};
+}
+
 HostStep send_file(const Strings& hosts, const HostFile& file) {
   return {.announced = {"Sending '" + file.label + "' to " + quoted_list(hosts)},
           .hosts = hosts,
@@ -76,11 +84,17 @@ HostStep send_new_conf(const Strings& hosts, const HostFile& corosync_conf) {
 /// The file on all hosts, then the word that they read it.
 void append_new_conf(Procedure& procedure, const Strings& hosts, const HostFile& corosync_conf) {
   procedure.push_back(send_new_conf(hosts, corosync_conf));
-  procedure.push_back({.announced = {},
-                       .hosts = {hosts.begin(), hosts.begin() + (hosts.empty() ? 0 : 1)},
-                       .action = NodeCommand{"reload-corosync"},
-                       .done = "Corosync configuration reloaded",
-                       .failure = "unable to reload corosync.conf"});
+  if (!hosts.empty()) {
+    procedure.push_back(reload_corosync(hosts.front()));
+  }
+}
+
+/// Most new nodes have no cluster, so this reports only failures. Its caller warns of the others.
+Procedure remove_former_cluster(const Strings& hosts) {
+  Procedure procedure = destroy_cluster(hosts);
+  procedure.front().announced.clear();
+  procedure.front().done.clear();
+  return procedure;
 }
 
 }  // namespace
@@ -149,7 +163,7 @@ Procedure destroy_cluster(const Strings& hosts) {
 
 Procedure set_up_cluster(const Strings& hosts, const std::vector<HostFile>& files,
                          const Afterwards& then) {
-  Procedure procedure = destroy_cluster(hosts);
+  Procedure procedure = remove_former_cluster(hosts);
   if (std::ranges::none_of(files,
                            [](const HostFile& file) { return file.path.ends_with("authkey"); })) {
     procedure.front().action = NodeCommand{"destroy-but-key"};
@@ -165,7 +179,7 @@ Procedure set_up_cluster(const Strings& hosts, const std::vector<HostFile>& file
 Procedure add_node(const std::string& host, const Strings& others,
                    const std::vector<HostFile>& files, const HostFile& corosync_conf,
                    const Afterwards& then) {
-  Procedure procedure = destroy_cluster({host});
+  Procedure procedure = remove_former_cluster({host});
   for (const HostFile& file : files) {
     procedure.push_back(send_file({host}, file));
   }

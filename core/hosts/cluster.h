@@ -24,6 +24,9 @@ HostStep where_nothing_runs(const Strings& hosts, const std::string& failure);
 /// Fails if a directory of the cluster's files is read-only. It precedes the first change.
 HostStep where_files_are_writable(const Strings& hosts);
 
+/// Makes all nodes read corosync.conf again. It does nothing if `host` does not run corosync.
+HostStep reload_corosync(const std::string& host);
+
 /// One step: the file on all hosts.
 HostStep send_file(const Strings& hosts, const HostFile& file);
 

@@ -73,8 +73,7 @@ check_writable() {
 }
 
 # One running corosync notifies all others. It refuses while hosts join or leave.
-reload_corosync() {
-  is_active corosync || return 0
+request_reload() {
   tries=0
   until corosync-cfgtool -R >/dev/null; do
     tries=$((tries + 1))
@@ -82,6 +81,10 @@ reload_corosync() {
     sleep 1
   done
 }
+
+# corosync up to 3.1.10 derives knet's ping timers from the token timeout that applied before the reload. With a shorter token, a
+# node would be lost before its traffic moves to another link. The second reload derives the timers from the new timeout.
+reload_corosync() { ! is_active corosync || { request_reload && request_reload; }; }
 
 # A secret from Pacemaker or the administrator stays.
 remove_own_secret() {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 pkg_check_modules(corosync REQUIRED IMPORTED_TARGET
-                  libcpg libquorum libvotequorum libcmap libcorosync_common)
+                  libcfg libcpg libquorum libvotequorum libcmap libcorosync_common)
 mainstay_library(membership
   SOURCES agreement.cpp connection.cpp corosync.cpp corosync_frames.cpp identity.cpp quorum_forecast.cpp quorum_table.cpp relay.cpp
           standalone.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/membership/corosync_link.h"
 
+#include <corosync/cfg.h>
 #include <corosync/cmap.h>
 #include <corosync/cpg.h>
 #include <corosync/quorum.h>
@@ -10,6 +11,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/log.h"
 #include "core/membership/corosync_error.h"
 #include "core/membership/nodelist.h"
 
@@ -60,6 +62,15 @@ model::QuorumOptions read_quorum_options(cmap_handle_t cmap, std::uint32_t node_
     options.device_votes = std::max(node_votes, 1U) - 1;
   }
   return options;
+}
+
+/// The other nodes would fence a node that leaves with its resources active.
+void object_to_halt(corosync_cfg_handle_t handle, corosync_cfg_shutdown_flags_t request) {
+  corosync_cfg_replyto_shutdown(handle, COROSYNC_CFG_SHUTDOWN_FLAG_NO);
+  if (request == COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST) {
+    log(LogLevel::warning, "corosync_halt_refused",
+        "refused a request to halt corosync while mainstayd is running");
+  }
 }
 
 }  // namespace
@@ -117,8 +128,8 @@ struct CorosyncLink::Callbacks {
 
 Result<std::unique_ptr<CorosyncLink>> CorosyncLink::open() {
   std::unique_ptr<CorosyncLink> link(new CorosyncLink);  // NOLINT: private constructor
-  for (const auto step :
-       {&CorosyncLink::open_cpg, &CorosyncLink::open_quorum, &CorosyncLink::open_cmap}) {
+  for (const auto step : {&CorosyncLink::open_cpg, &CorosyncLink::open_quorum,
+                          &CorosyncLink::open_cmap, &CorosyncLink::open_cfg}) {
     if (const Status opened = ((*link).*step)(); !opened) {
       return opened.error();
     }
@@ -202,6 +213,27 @@ Status CorosyncLink::open_cmap() {
     }
   }
   return Done{};
+}
+
+Status CorosyncLink::open_cfg() {
+  const corosync_cfg_callbacks_t callbacks{.corosync_cfg_shutdown_callback = &object_to_halt};
+  corosync_cfg_handle_t handle = 0;
+  if (const cs_error_t answer = corosync_cfg_initialize(&handle, &callbacks); answer != CS_OK) {
+    return corosync_fail("cannot connect to corosync's cfg service", answer);
+  }
+  cfg_ = handle;
+  if (const cs_error_t answer = corosync_cfg_fd_get(handle, &cfg_fd_); answer != CS_OK) {
+    return corosync_fail("corosync_cfg_fd_get", answer);
+  }
+  const cs_error_t answer = corosync_cfg_trackstart(handle, 0);
+  return answer == CS_OK ? Status(Done{})
+                         : corosync_fail("cannot track the requests to halt corosync", answer);
+}
+
+Status CorosyncLink::refuse_halt() const {
+  const cs_error_t answer = corosync_cfg_dispatch(cfg_, CS_DISPATCH_ALL);
+  return answer == CS_OK ? Status(Done{})
+                         : corosync_fail("cannot read from corosync's cfg service", answer);
 }
 
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The link over corosync's CPG, quorum and cmap services: the C libraries' callbacks turned into
-// values. No policy here.
+// The link over corosync's CPG, quorum, cmap and cfg services: the C libraries' callbacks turned
+// into values. No policy here.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +23,11 @@ class CorosyncLink final : public Link {
   int cpg_fd() const { return cpg_fd_; }
   int quorum_fd() const { return quorum_fd_; }
   int cmap_fd() const { return cmap_fd_; }
+  int cfg_fd() const { return cfg_fd_; }
+
+  /// Call it when cfg_fd() is readable. Objects to each request that corosync halts, as from
+  /// `corosync-cfgtool -H`. corosync overrules that for a forced request. Errors: it is gone.
+  Status refuse_halt() const;
 
   Process self() const override { return self_; }
   Result<Sent> join() override;
@@ -40,14 +45,17 @@ class CorosyncLink final : public Link {
   Status open_cpg();
   Status open_quorum();
   Status open_cmap();
+  Status open_cfg();
   Duration patience() const;
 
   std::uint64_t cpg_ = 0;
   std::uint64_t quorum_ = 0;
   std::uint64_t cmap_ = 0;
+  std::uint64_t cfg_ = 0;
   int cpg_fd_ = -1;
   int quorum_fd_ = -1;
   int cmap_fd_ = -1;
+  int cfg_fd_ = -1;
   Process self_;
   std::deque<CpgEvent> cpg_events_;
   std::vector<QuorumChanged> quorum_events_;

@@ -50,9 +50,10 @@ int poll_timeout(const Relay& relay) {
 Status turn(const CorosyncLink& link, Relay& relay) {
   const Relay::Sources awaited = relay.awaited();
   // poll() ignores negative descriptors.
-  std::array<pollfd, 4> fds{pollfd{awaited.daemon ? kDaemon : -1, POLLIN, 0},
+  std::array<pollfd, 5> fds{pollfd{awaited.daemon ? kDaemon : -1, POLLIN, 0},
                             pollfd{awaited.cpg ? link.cpg_fd() : -1, POLLIN, 0},
-                            pollfd{link.quorum_fd(), POLLIN, 0}, pollfd{link.cmap_fd(), POLLIN, 0}};
+                            pollfd{link.quorum_fd(), POLLIN, 0}, pollfd{link.cmap_fd(), POLLIN, 0},
+                            pollfd{link.cfg_fd(), POLLIN, 0}};
   if (::poll(fds.data(), fds.size(), poll_timeout(relay)) < 0 && errno != EINTR) {
     return fail_errno("cannot poll the connection to corosync");
   }
@@ -68,8 +69,9 @@ Status turn(const CorosyncLink& link, Relay& relay) {
       std::_Exit(0);  // The daemon is gone, so its member must go too.
     }
   }
-  return relay.turn(ready, {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(count, 0))},
-                    now());
+  const Status relayed = relay.turn(
+      ready, {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(count, 0))}, now());
+  return relayed && fds[4].revents != 0 ? link.refuse_halt() : relayed;
 }
 
 Status serve(std::string_view protocol) {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A second link and a quorum device, Debian's, come to a running cluster and leave it."""
+"""A second link and a quorum device, Debian's, come to a running cluster and leave it. Changed timeouts, and a request to halt."""
 
 import pytest
 
@@ -8,6 +8,7 @@ from harness.running import ROOT
 
 PACKAGES = f"{ROOT}/out/lab/packages"
 VOTES = "corosync-quorumtool"
+PING_TIMEOUTS = "corosync-cmapctl | grep 'runtime.*knet_ping_timeout'"
 
 
 def set_up(admin):
@@ -64,3 +65,47 @@ def test_corosync_settings(lab, admin):
     set_up(admin)
     change_links(admin)
     use_device(lab, admin)
+
+
+def expect_ping_timeout(admin, milliseconds):
+    for node in ("node1", "node2"):
+        admin.type(node, PING_TIMEOUTS, expect=[rf"interface\.{link}\..* = {milliseconds}$" for link in (0, 1)])
+
+
+def test_second_link_protects_after_a_change_of_the_token(lab, admin):
+    lab.boot_all()
+    admin.type("node1", "mainstay cluster setup demo node1 addr=172.16.0.1 addr=192.168.56.1 node2 addr=172.16.0.2 addr=192.168.56.2 "
+                        "--start --wait=60")
+    admin.configure_fencing(["node1", "node2"])
+    admin.type("node1", "mainstay cluster profile fast")
+    lab.network.set_cables("node2", "down", ("eth0",))
+    admin.type_until("node1", "journalctl -u corosync | tac | sed '/Config reload/q'", expect="link: 0 is down")
+    admin.type("node1", "mainstay resource create D ocf:heartbeat:Dummy clone --wait=60")
+    admin.type("node1", "journalctl -u corosync", reject="A processor failed")
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
+    lab.network.set_cables("node2", "up", ("eth0",))
+    expect_ping_timeout(admin, 250)
+
+    admin.chapter("The other ways to change the token")
+    admin.type_until("node1", "ssh node2 true")
+    admin.type("node1", "mainstay cluster config update totem token=8000 consensus= crypto hash=sha512")
+    expect_ping_timeout(admin, 4000)
+    admin.type("node1", "sed -i 's/token: 8000/token: 2000/' /etc/corosync/corosync.conf && mainstay cluster sync")
+    admin.type("node1", "mainstay cluster reload corosync")
+    expect_ping_timeout(admin, 1000)
+    admin.type("node1", "mainstay resource disable D --wait=60 && mainstay status", expect=r"Online: \[ node1 node2 \]")
+
+
+def test_corosync_does_not_halt_below_mainstayd(lab, admin):
+    lab.boot_all()
+    set_up(admin)
+    admin.type("node1", "mainstay resource create D ocf:heartbeat:Dummy clone --wait=60")
+    pid = admin.type("node2", "systemctl show -P MainPID corosync").out
+    admin.type("node2", "corosync-cfgtool -H", code=None, expect="Could not shutdown")
+    admin.type("node2", "systemctl show -P MainPID corosync", expect=pid)
+    admin.type_until("node2", "journalctl -u mainstayd", expect="event=corosync_halt_refused")
+    admin.type("node2", "systemctl stop mainstayd && corosync-cfgtool -H", reject="Could not shutdown")
+    admin.type_until("node2", "systemctl is-active corosync", code=3)
+    admin.type("node2", "mainstay cluster start --wait=60 && systemctl stop corosync")
+    admin.type_until("node1", "mainstay status", expect=r"OFFLINE: \[ node2 \]")
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
