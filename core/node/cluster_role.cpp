@@ -61,7 +61,8 @@ ClusterRole::ClusterRole(Node& node, Parts parts, StoredCib stored, Tuning tunin
                  return history::Recorder::Moment{cib(), system_.loop.now().local(),
                                                   engine_.until_missed()};
                }),
-      alert_agents_(system_.processes, node.settings().libexec_dir + "/mainstay-alert") {}
+      alert_agents_(system_.loop, system_.processes,
+                    node.settings().libexec_dir + "/mainstay-alert") {}
 
 // The life of the daemon
 

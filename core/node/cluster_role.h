@@ -75,6 +75,7 @@ class ClusterRole final : public Role, private membership::Listener {
   }
   void on_shutdown() override;
   void on_exit() override;
+  void await_children(const std::function<void()>& done) override { alert_agents_.drain(done); }
 
   void on_view(const model::View& view) override;
   void on_message(std::uint32_t from, std::string_view payload) override;

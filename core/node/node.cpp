@@ -240,7 +240,8 @@ void Node::exit(int status) {
   if (std::exchange(is_exiting_, true)) {
     return;
   }
-  if (!role_->needs_watchdog()) {
+  const bool needs_watchdog = role_->needs_watchdog();
+  if (!needs_watchdog) {
     watchdog_.release();
   } else if (phase_ != Phase::handing_over && watchdog_.timeout().count() > 0) {
     log(LogLevel::error, "watchdog_stays_armed",
@@ -249,7 +250,12 @@ void Node::exit(int status) {
   }
   host_.clients.close();
   role_->on_exit();
-  host_.system.loop.post([end = host_.exit, status] { end(status); });
+  const auto post_end = [&loop = host_.system.loop, end = host_.exit, status] {
+    loop.post([end, status] { end(status); });
+  };
+  // The daemon feeds the watchdog while it waits, which would delay a reset that others count on.
+  const bool is_armed = needs_watchdog && watchdog_.timeout().count() > 0;
+  phase_ == Phase::shutting_down && !is_armed ? role_->await_children(post_end) : post_end();
 }
 
 }  // namespace mainstay::node

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -52,6 +53,9 @@ class Role {
   virtual void on_shutdown() = 0;
   /// The daemon is about to exit, and handles no further event.
   virtual void on_exit() {}
+  /// Follows on_exit() in a shutdown, because the operating system may end all processes next.
+  /// Calls `done` when the role's child processes have finished, within a time limit.
+  virtual void await_children(const std::function<void()>& done) { done(); }
 };
 
 }  // namespace mainstay::node

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <csignal>
 #include <fstream>
 #include <thread>
 
@@ -90,6 +91,15 @@ TEST_F(Alerts, AreEndedWhenTheirSupervisorHangs) {
   type(agent("mkdir " + path("told/once") + " && kill -STOP $PPID") + " meta timeout=2s");
   type(dummy("D1"));
   await("log", "timed out after 2000 ms");
+}
+
+TEST_F(Alerts, DelayAShutdownUntilTheyAreDelivered) {
+  type(dummy("D1"));
+  type(agent("[ $CRM_alert_task != stop ] || { sleep 1; echo stopped >" + path("told/stop") +
+             "; }"));
+  daemon_.signal(SIGTERM);
+  EXPECT_EQ(daemon_.wait(), 0);
+  EXPECT_EQ(read_file(path("told/stop"), 100).value_or(""), "stopped\n");
 }
 
 TEST_F(Alerts, ThatCannotRunAreNamed) {
