@@ -229,7 +229,8 @@ Result<agent::AgentInfo> describe_fence_agent(const Installation& installation,
 
 Result<std::string> fence_options(const agent::AgentCall& call, const agent::AgentInfo& info) {
   std::string lines;
-  for (const auto& [name, value] : agent::fence_parameters(call, info)) {
+  // A site's own script may read the target from "port" without declaring it, as under Pacemaker.
+  for (const auto& [name, value] : agent::fence_parameters(call, info, "port")) {
     if (value.find_first_of("\n\r") != std::string::npos) {
       return fail(Errc::invalid_input,
                   "the value of parameter " + name + " must not contain a line break");
@@ -250,7 +251,8 @@ ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInf
   if (!options) {
     return {false, {agent::OcfExitCode::err_configured, options.error().context}};
   }
-  const Clock::time_point deadline = Clock::now() + call.timeout;
+  const milliseconds timeout = agent::fence_timeout(call, info);
+  const Clock::time_point deadline = Clock::now() + timeout;
   FenceLines lines(call);
   for (int left = agent::configured_tries(call, info).value_or(kUsualTries);; --left) {
     ProcessRequest process = process_for(
@@ -271,7 +273,7 @@ ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInf
     // A terminated action is not retried. As in Pacemaker, neither is one that has used most of its
     // time.
     const auto rest = std::chrono::duration_cast<milliseconds>(deadline - Clock::now());
-    if (end->signal != 0 || left <= 1 || rest - kPause < call.timeout * 3 / 10) {
+    if (end->signal != 0 || left <= 1 || rest - kPause < timeout * 3 / 10) {
       lines.tell(log);
       return {false, agent::ActionResult::failed(fault_of(*end, lines.reason()))};
     }

@@ -11,6 +11,11 @@
 
 namespace mainstay::agent {
 
+/// Meta values of a "reboot": the device's pcmk_reboot_timeout and pcmk_off_timeout in
+/// milliseconds, if it has them. The agent's metadata decides which of them applies.
+inline constexpr const char* kRebootTimeoutMeta = "fence_reboot_timeout";
+inline constexpr const char* kOffTimeoutMeta = "fence_off_timeout";
+
 /// The action that the device's agent receives instead of `action`; empty if there is none.
 /// pcmk_ACTION_action decides. Without it, the parameter `action` applies as in Pacemaker 2.1:
 /// "off" replaces a reboot, and any value other than "reboot" replaces both. An action that

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <utility>
 
 #include "core/agent/fence_actions.h"
@@ -44,7 +45,8 @@ bool is_of_cluster(std::string_view name) {
 }
 
 /// The parameter that names the target for the agent. Empty: the agent uses nodename.
-std::string target_parameter(const AgentCall& call, const AgentInfo& info) {
+std::string target_parameter(const AgentCall& call, const AgentInfo& info,
+                             const std::string& undeclared) {
   const std::string reported = value_of(call.parameters, "pcmk_host_argument");
   if (!reported.empty()) {
     return ::strcasecmp(reported.c_str(), "none") == 0 ? "" : reported;
@@ -54,7 +56,7 @@ std::string target_parameter(const AgentCall& call, const AgentInfo& info) {
       return name;
     }
   }
-  return {};
+  return undeclared;
 }
 
 /// "plug" and "port" are one thing to an agent.
@@ -121,8 +123,9 @@ std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info) {
 }
 
 std::vector<std::pair<std::string, std::string>> fence_parameters(const AgentCall& call,
-                                                                  const AgentInfo& info) {
-  const std::string parameter = target_parameter(call, info);
+                                                                  const AgentInfo& info,
+                                                                  const std::string& undeclared) {
+  const std::string parameter = target_parameter(call, info, undeclared);
   bool is_fixed = false;
   std::vector<std::pair<std::string, std::string>> parameters;
   for (const auto& [name, value] : call.parameters) {
@@ -152,10 +155,19 @@ std::vector<std::pair<std::string, std::string>> fence_parameters(const AgentCal
   return parameters;
 }
 
+std::chrono::milliseconds fence_timeout(const AgentCall& call, const AgentInfo& info) {
+  const auto own = leading_number<std::int64_t>(
+      value_of(call.meta, has_action(info, "reboot") ? kRebootTimeoutMeta : kOffTimeoutMeta));
+  return own ? std::min(call.timeout, std::chrono::milliseconds(*own)) : call.timeout;
+}
+
 std::optional<int> configured_tries(const AgentCall& call, const AgentInfo& info) {
   constexpr int kMaxTries = 20;
-  const std::string text =
-      value_of(call.parameters, "pcmk_" + fence_action(call, info) + "_retries");
+  // A reboot keeps its own value if only its power-on is deferred.
+  const bool has_own = call.action == "reboot" && has_action(info, "reboot") &&
+                       call.parameters.contains("pcmk_reboot_retries");
+  const std::string text = value_of(
+      call.parameters, "pcmk_" + (has_own ? call.action : fence_action(call, info)) + "_retries");
   const int tries = leading_number<int>(text).value_or(0);
   return tries < 1 ? std::nullopt : std::optional(std::min(tries, kMaxTries));
 }

@@ -2,6 +2,7 @@
 // Which action a fence agent runs for a call of the cluster. Scripts and plugins share these rules.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <string>
@@ -25,9 +26,14 @@ bool reboot_is_off_and_on(const AgentCall& call, const AgentInfo& info);
 std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info);
 
 /// The device's parameters for the agent, followed by those that name the target: nodename, nodeid,
-/// and the parameter that pcmk_host_argument selects, by default plug or port.
-std::vector<std::pair<std::string, std::string>> fence_parameters(const AgentCall& call,
-                                                                  const AgentInfo& info);
+/// and the parameter that pcmk_host_argument selects, by default plug or port. `undeclared` is that
+/// default for an agent whose metadata has neither; empty: none.
+std::vector<std::pair<std::string, std::string>> fence_parameters(
+    const AgentCall& call, const AgentInfo& info, const std::string& undeclared = {});
+
+/// The time for all tries, at most the call's timeout. A reboot by an agent that lacks that action
+/// has the device's timeout for "off", as in Pacemaker.
+std::chrono::milliseconds fence_timeout(const AgentCall& call, const AgentInfo& info);
 
 /// The value of pcmk_ACTION_retries, which includes the first try. Nothing if it is not set.
 std::optional<int> configured_tries(const AgentCall& call, const AgentInfo& info);

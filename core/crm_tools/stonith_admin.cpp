@@ -10,6 +10,7 @@
 #include "core/agent_kit/agent_verdict.h"
 #include "core/base/format.h"
 #include "core/cib/duration.h"
+#include "core/cib/query.h"
 #include "core/cib_edit/fence_registration.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/crm_tools/answer.h"
@@ -50,14 +51,17 @@ struct StonithOptions {
   std::map<std::string, std::string> parameters;  ///< for the agent
   std::string tolerance;
   std::string tag;
-  int timeout = 0;  ///< in seconds; 0: the cluster's fencing-timeout
+  int timeout = 0;  ///< in seconds; 0: see timeout_of()
   int delay = 0;    ///< in seconds; negative: no delay at all
   Strings missing_variables;
   Strings ignored;
 };
 
-Duration timeout_of(const StonithOptions& request, const fencing::FencingConfig& config) {
-  return request.timeout > 0 ? std::chrono::seconds(request.timeout) : config.timeout;
+/// Without the option, a slow device gets at least the default of Pacemaker's tool.
+Duration timeout_of(const StonithOptions& request, Duration of_cluster) {
+  constexpr Duration kDefaultTimeout{120'000};
+  return request.timeout > 0 ? std::chrono::seconds(request.timeout)
+                             : std::max(of_cluster, kDefaultTimeout);
 }
 
 std::string client_of(const Run& run, const StonithOptions& request) {
@@ -96,9 +100,10 @@ int fence(Run& run, const StonithOptions& request, const std::string& node,
   }
   fencing::Timing timing{.delay = std::chrono::seconds(std::max(request.delay, 0)),
                          .skips_device_delays = request.delay < 0};
-  if (request.timeout > 0) {
-    timing.timeout = std::chrono::seconds(request.timeout);
-  }
+  const auto at = run.cluster().load_now();
+  const auto of_cluster =
+      at ? cib::parse_duration(cib::cluster_option(at->cib, "fencing-timeout")) : std::nullopt;
+  timing.timeout = timeout_of(request, of_cluster.value_or(Duration{0}));
   const Status done = run.cluster().fence({.node = node,
                                            .action = action,
                                            .client = client_of(run, request),
@@ -175,7 +180,7 @@ int list_devices(Run& run, const StonithOptions& request) {
     const fencing::FencingConfig config =
         fencing::config_of(known->snapshot.cib, known->state, node);
     for (const fencing::Device& device : config.devices) {
-      if (can_fence(device, node, timeout_of(request, config))) {
+      if (can_fence(device, node, timeout_of(request, config.timeout))) {
         names.push_back(device.id);
       }
     }
@@ -200,7 +205,7 @@ int list_targets(Run& run, const StonithOptions& request) {
   }
   Strings targets;
   for (const model::NodeState& node : known->state.nodes) {
-    if (can_fence(*device, node.name, timeout_of(request, config))) {
+    if (can_fence(*device, node.name, timeout_of(request, config.timeout))) {
       targets.push_back(node.name);
     }
   }
@@ -217,9 +222,10 @@ int query_device(Run& run, const StonithOptions& request) {
   const auto device = std::ranges::find(config.devices, request.query, &fencing::Device::id);
   const Invocation here;
   // A disabled device is not among the means, but it can be tested.
-  const auto answer = device == config.devices.end()
-                          ? act_here(here, known->snapshot.cib, request.query, "monitor")
-                          : query_device_here(*device, "monitor", "", timeout_of(request, config));
+  const auto answer =
+      device == config.devices.end()
+          ? act_here(here, known->snapshot.cib, request.query, "monitor")
+          : query_device_here(*device, "monitor", "", timeout_of(request, config.timeout));
   if (!answer) {
     return run.print_error(answer.error());
   }
@@ -454,7 +460,7 @@ int stonith_admin(int argc, char** argv) {
                  "Text to append to the client name in the fencing history")
       .last_counts();
   add_seconds(app, "-t,--timeout", request.timeout,
-              "Timeout for each device in seconds (default: stonith-timeout)");
+              "Timeout for each device in seconds (default: 120, or a longer stonith-timeout)");
   add_seconds(app, "-y,--delay", request.delay,
               "Seconds to wait before the first device; -1 skips all delays");
   app.add_words(request.ignored, "Ignored, as in Pacemaker");

@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/agent/fence_actions.h"
 #include "core/base/format.h"
 #include "core/base/number.h"
 #include "core/cib/duration.h"
@@ -73,6 +74,12 @@ Duration base_delay(const Device& device, const std::string& target) {
   return cib::parse_duration(own).value_or(Duration{0});
 }
 
+/// Zero if the device has none.
+Duration own_timeout(const Device& device, std::string_view action) {
+  const auto own = cib::parse_duration(parameter(device, formatted("pcmk_{}_timeout", action)));
+  return std::max(own.value_or(Duration{0}), Duration{0});
+}
+
 }  // namespace
 
 bool is_same_node(std::string_view a, std::string_view b) {
@@ -124,9 +131,10 @@ Duration delay_of(const Device& device, const std::string& target, std::string_v
 }
 
 Duration timeout_of(const Device& device, std::string_view action, Duration usual) {
-  const std::string name = formatted("pcmk_{}_timeout", action == kAutomaticOn ? "on" : action);
-  const auto own = cib::parse_duration(parameter(device, name));
-  return own && *own > Duration{0} ? *own : usual;
+  const Duration own = own_timeout(device, action == kAutomaticOn ? "on" : action);
+  const Duration timeout = own > Duration{0} ? own : usual;
+  // Only the agent's host knows whether it runs "off" instead. It may then use less time.
+  return action == "reboot" ? std::max(timeout, own_timeout(device, "off")) : timeout;
 }
 
 std::size_t action_limit(const Device& device) {
@@ -149,6 +157,12 @@ model::ActionRequest request_for(const Device& device, const std::string& target
   if (action == kAutomaticOn) {
     request.action = "on";
     request.meta[agent::kIfAutomaticMeta] = "true";
+  }
+  for (const auto& [meta, of] :
+       {std::pair(agent::kRebootTimeoutMeta, "reboot"), std::pair(agent::kOffTimeoutMeta, "off")}) {
+    if (action == "reboot" && own_timeout(device, of) > Duration{0}) {
+      request.meta[meta] = std::to_string(own_timeout(device, of).count());
+    }
   }
   request.timeout = timeout;
   request.force_shell = device.force_shell;

@@ -25,7 +25,7 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "privlvl", .shortdesc = "Privilege level", .default_value = "administrator"},
     {.name = "method", .shortdesc = "Reboot method", .default_value = "onoff"},
     {.name = "power_wait", .shortdesc = "Seconds to wait after a power request"},
-    {.name = "power_timeout", .shortdesc = "Timeout in seconds for reaching the new power state"},
+    {.name = "power_timeout", .shortdesc = "Has no effect. The timeout of the action applies"},
 });
 
 constexpr agent::Description kDescription{
@@ -67,16 +67,12 @@ class IpmilanAgent final : public power::PowerAgent {
   }
 
   Result<std::unique_ptr<power::PowerSwitch>> connect(const ActionContext& context,
+                                                      const std::string& address,
                                                       power::Clock::time_point deadline) override {
     constexpr unsigned kOperator = 3;
     constexpr unsigned kAdministrator = 4;
     const std::string level = lower_case(context.parameter("privlvl"));
-    const std::string host = power::parameter(context, "ip", "ipaddr");
-    Result<std::string> address = power::resolve(host, deadline);
-    if (!address) {
-      return address.error();
-    }
-    return open_session({.address = std::move(*address),
+    return open_session({.address = address,
                          .port = std::string(context.parameter("ipport")),
                          .user = power::parameter(context, "username", "login"),
                          .password = power::parameter(context, "password", "passwd"),

@@ -27,6 +27,15 @@ std::string base64(const std::string& text) {
 
 }  // namespace
 
+Status HttpsClient::reach(Clock::time_point deadline) {
+  auto socket = http::Connection::open({server_.address, std::to_string(server_.port)}, deadline);
+  if (!socket) {
+    return socket.error();
+  }
+  socket_.emplace(std::move(*socket));
+  return Done{};
+}
+
 Status HttpsClient::connect(Clock::time_point deadline) {
   const std::unique_ptr<SSL_CTX, void (*)(SSL_CTX*)> context(SSL_CTX_new(TLS_client_method()),
                                                              SSL_CTX_free);
@@ -34,11 +43,11 @@ Status HttpsClient::connect(Clock::time_point deadline) {
       (server_.verifies_certificate && SSL_CTX_set_default_verify_paths(context.get()) != 1)) {
     return fail(Errc::unavailable, "cannot set up TLS");
   }
-  auto socket = http::Connection::open({server_.address, std::to_string(server_.port)}, deadline);
-  if (!socket) {
-    return socket.error();
+  if (Status reached = socket_ ? Done{} : reach(deadline); !reached) {
+    return reached;
   }
-  http::TlsConnection& tls = connection_.emplace(std::move(*socket), *context);
+  http::TlsConnection& tls = connection_.emplace(std::move(*socket_), *context);
+  socket_.reset();
   if (server_.verifies_certificate) {
     SSL_set_verify(tls.ssl(), SSL_VERIFY_PEER, nullptr);
     X509_VERIFY_PARAM* const expected = SSL_get0_param(tls.ssl());
@@ -79,7 +88,7 @@ Result<std::string> HttpsClient::request(const std::string& path, const std::str
     return fail(Errc::unavailable, formatted("{}: {}", server_.host, response.error().context));
   }
   if (response->status / 100 != 2) {
-    return fail(Errc::unavailable,
+    return fail(response->status == 401 ? Errc::permission_denied : Errc::unavailable,
                 formatted("the request for {} returned HTTP status {}{}", path, response->status,
                           response->status == 401
                               ? ": the login was refused. Check the user name and the password"

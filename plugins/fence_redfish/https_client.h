@@ -25,7 +25,10 @@ class HttpsClient {
  public:
   explicit HttpsClient(Server server) : server_(std::move(server)) {}
 
-  /// Errors: no answer by the deadline, a status other than 2xx, or a body above 1 MiB.
+  /// Opens the TCP connection for the first request, and sends nothing.
+  Status reach(power::Clock::time_point deadline);
+  /// Errors: no answer by the deadline, a status other than 2xx, or a body above 1 MiB. The code
+  /// for the status 401 is Errc::permission_denied.
   Result<Json> get(const std::string& path, power::Clock::time_point deadline);
   Status post(const std::string& path, const Json& body, power::Clock::time_point deadline);
 
@@ -36,6 +39,7 @@ class HttpsClient {
                               power::Clock::time_point deadline);
 
   Server server_;
+  std::optional<http::Connection> socket_;  ///< until the TLS handshake
   std::optional<http::TlsConnection> connection_;
 };
 

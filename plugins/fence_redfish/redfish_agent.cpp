@@ -29,7 +29,7 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
      .default_value = "/redfish/v1"},
     {.name = "systems_uri", .shortdesc = "Path of the Redfish system to power off and on"},
     {.name = "power_wait", .shortdesc = "Seconds to wait after a power request"},
-    {.name = "power_timeout", .shortdesc = "Timeout in seconds for reaching the new power state"},
+    {.name = "power_timeout", .shortdesc = "Has no effect. The timeout of the action applies"},
 });
 
 constexpr agent::Description kDescription{
@@ -61,31 +61,15 @@ Result<std::string> text_at(const Result<Json>& document, const std::string& poi
 /// A ComputerSystem of the Redfish specification.
 class System final : public power::PowerSwitch {
  public:
-  System(Server server, std::string path) : client_(std::move(server)), path_(std::move(path)) {}
+  System(Server server, std::string root, std::string path)
+      : client_(std::move(server)), root_(std::move(root)), path_(std::move(path)) {}
 
-  /// Without a configured path, the service must have exactly one system.
-  Status find(const std::string& root, Clock::time_point deadline) {
-    if (!path_.empty()) {
-      return Done{};
-    }
-    const Result<std::string> systems = text_at(client_.get(root, deadline), "/Systems/@odata.id");
-    if (!systems) {
-      return systems.error();
-    }
-    const Result<Json> list = client_.get(*systems, deadline);
-    const Result<std::string> first = text_at(list, "/Members/0/@odata.id");
-    if (!first || list->at("Members").size() != 1) {
-      return first ? fail(Errc::unsupported,
-                          "the BMC manages several systems. Set systems_uri on the fence device")
-                   : first.error();
-    }
-    path_ = *first;
-    return Done{};
-  }
+  Status reach(Clock::time_point deadline) { return client_.reach(deadline); }
 
   /// "PoweringOff" is not off yet.
   Result<Power> read(Clock::time_point deadline) override {
-    const Result<Json> system = client_.get(path_, deadline);
+    const Status found = find(deadline);
+    const Result<Json> system = found ? client_.get(path_, deadline) : found.error();
     const Result<std::string> state = text_at(system, "/PowerState");
     const Result<std::string> reset = text_at(system, "/Actions/#ComputerSystem.Reset/target");
     if (!state || !reset) {
@@ -101,7 +85,28 @@ class System final : public power::PowerSwitch {
   }
 
  private:
+  /// Without a configured path, the service must have exactly one system.
+  Status find(Clock::time_point deadline) {
+    if (!path_.empty()) {
+      return Done{};
+    }
+    const Result<std::string> systems = text_at(client_.get(root_, deadline), "/Systems/@odata.id");
+    if (!systems) {
+      return systems.error();
+    }
+    const Result<Json> list = client_.get(*systems, deadline);
+    const Result<std::string> first = text_at(list, "/Members/0/@odata.id");
+    if (!first || list->at("Members").size() != 1) {
+      return first ? fail(Errc::unsupported,
+                          "the BMC manages several systems. Set systems_uri on the fence device")
+                   : first.error();
+    }
+    path_ = *first;
+    return Done{};
+  }
+
   HttpsClient client_;
+  std::string root_;
   std::string path_;
   std::string reset_path_;  ///< known after the first read()
 };
@@ -125,23 +130,19 @@ class RedfishAgent final : public power::PowerAgent {
   }
 
   Result<std::unique_ptr<power::PowerSwitch>> connect(const ActionContext& context,
+                                                      const std::string& address,
                                                       Clock::time_point deadline) override {
-    const std::string host = power::parameter(context, "ip", "ipaddr");
-    const Result<std::string> address = power::resolve(host, deadline);
-    if (!address) {
-      return address.error();
-    }
     auto system = std::make_unique<System>(
-        Server{.host = host,
-               .address = *address,
+        Server{.host = power::parameter(context, "ip", "ipaddr"),
+               .address = address,
                .port = power::port_of(context).value_or(0),
                .user = power::parameter(context, "username", "login"),
                .password = power::parameter(context, "password", "passwd"),
                .verifies_certificate = !power::is_enabled(context.parameter("ssl_insecure"))},
+        std::string(context.parameter("redfish_uri")),
         std::string(context.parameter("systems_uri")));
-    if (const Status found = system->find(std::string(context.parameter("redfish_uri")), deadline);
-        !found) {
-      return found.error();
+    if (const Status reached = system->reach(deadline); !reached) {
+      return within(power::parameter(context, "ip", "ipaddr"), reached.error());
     }
     return std::unique_ptr<power::PowerSwitch>(std::move(system));
   }

@@ -58,6 +58,7 @@ add_test(NAME component_corosync_conf
 add_test(NAME night_corosync_conf
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR} 300)
 set_tests_properties(night_corosync_conf PROPERTIES LABELS night TIMEOUT 3600 SKIP_RETURN_CODE 77)
+add_test(NAME component_slow_bmc COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/slow_bmc_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_redfish_certificate
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/redfish_certificate_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_read_errors
@@ -69,7 +70,8 @@ set_tests_properties(component_manual component_log_reference component_message_
   component_agent_reference component_placement_guide PROPERTIES LABELS component)
 set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
   component_tutorial component_api_reference component_config_file component_durable_writes component_read_errors
-  component_corosync_conf component_redfish_certificate component_interface PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
+  component_corosync_conf component_redfish_certificate component_slow_bmc component_interface
+  PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
 # LeakSanitizer does not work under strace.
 set_tests_properties(component_durable_writes component_read_errors PROPERTIES ENVIRONMENT ASAN_OPTIONS=detect_leaks=0)
 # `agent test` would take the memory that AddressSanitizer holds back for a leak.

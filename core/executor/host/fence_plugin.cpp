@@ -74,6 +74,8 @@ agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent:
   for (auto& [name, value] : agent::fence_parameters(call, info)) {
     own.parameters[name] = std::move(value);
   }
+  own.timeout = agent::fence_timeout(call, info);
+  own.deadline -= call.timeout - own.timeout;
   const int tries = agent::configured_tries(call, info).value_or(1);
   if (own.action == "reboot") {
     return reboot(plugin, std::move(own), tries, log);

@@ -20,9 +20,12 @@ using agent::ActionResult;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-/// The script gets the action after this time at the latest.
+/// The script gets the action if the device is silent for so long.
 constexpr seconds kConnectTimeout{3};
-constexpr milliseconds kPollInterval{50};
+constexpr milliseconds kMinPollInterval{50};
+constexpr seconds kMaxPollInterval{1};
+/// More could lock the account.
+constexpr int kMaxRefusedLogins = 2;
 /// Some BMCs report a wrong state once, so it must be read twice.
 constexpr milliseconds kConfirmation{100};
 constexpr seconds kRepeatInterval{5};
@@ -46,38 +49,76 @@ void pause(Clock::duration length, Clock::time_point deadline) {
   std::this_thread::sleep_until(std::min(Clock::now() + length, deadline));
 }
 
+/// getaddrinfo() has no timeout, so it runs in a thread that may outlive the call.
+Result<std::string> resolve(const std::string& host, Clock::time_point deadline) {
+  std::packaged_task<std::string()> lookup([host] {
+    addrinfo* found = nullptr;
+    std::array<char, NI_MAXHOST> text{};
+    if (::getaddrinfo(host.c_str(), nullptr, nullptr, &found) == 0) {
+      ::getnameinfo(found->ai_addr, found->ai_addrlen, text.data(), text.size(), nullptr, 0,
+                    NI_NUMERICHOST);
+      ::freeaddrinfo(found);
+    }
+    return std::string(text.data());
+  });
+  std::future<std::string> answer = lookup.get_future();
+  std::thread(std::move(lookup)).detach();
+  std::string address =
+      answer.wait_until(deadline) == std::future_status::ready ? answer.get() : "";
+  if (address.empty()) {
+    return fail(Errc::not_found, "cannot resolve " + host);
+  }
+  return address;
+}
+
+/// A fast device is detected at once, and a slow one gets no more queries than from the script.
+Clock::duration poll_interval(Clock::duration waited) {
+  constexpr int kShare = 5;
+  return std::clamp<Clock::duration>(waited / kShare, kMinPollInterval, kMaxPollInterval);
+}
+
 /// Requests the state until the device has reported it twice in a row.
 ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power_wait,
                    Clock::time_point deadline) {
   std::string problem;
-  Clock::time_point next_request = Clock::now();
+  int refused_logins = 0;
+  const auto note = [&](const Error& error) {
+    problem = ": " + error.context;
+    refused_logins += error.code == Errc::permission_denied ? 1 : 0;
+  };
+  const Clock::time_point begin = Clock::now();
+  Clock::time_point next_request = begin;
   std::optional<Clock::time_point> reached;
-  while (Clock::now() < deadline) {
+  while (Clock::now() < deadline && refused_logins < kMaxRefusedLogins) {
     if (state == wanted) {
       if (reached && Clock::now() - *reached >= kConfirmation) {
         return ActionResult::ok();
       }
       reached = reached.value_or(Clock::now());
       pause(kConfirmation, deadline);
-    } else if (Clock::now() >= next_request) {
+    } else if (Clock::now() >= next_request && state != Power::unknown) {
       reached.reset();
+      problem.clear();
       const Status accepted = device.request(wanted, deadline);
-      problem = accepted ? "" : ": " + accepted.error().context;
-      next_request = Clock::now() + power_wait + (accepted ? kRepeatInterval : seconds(1));
-      pause(power_wait, deadline);
+      if (!accepted) {
+        note(accepted.error());
+      }
+      next_request = Clock::now() + power_wait + (accepted ? kRepeatInterval : kMaxPollInterval);
+      pause(accepted ? power_wait : std::max(power_wait, kMaxPollInterval), deadline);
     } else {
       reached.reset();
-      pause(kPollInterval, deadline);
+      pause(state == Power::unknown ? kMaxPollInterval : poll_interval(Clock::now() - begin),
+            deadline);
     }
     const Result<Power> read = device.read(deadline);
     state = read ? *read : Power::unknown;
     if (!read && Clock::now() < deadline) {
-      problem = ": " + read.error().context;
+      note(read.error());
     }
   }
-  return ActionResult::failed(
-      formatted("the fence device did not report power state '{}' before the timeout{}",
-                wanted == Power::off ? "off" : "on", problem));
+  return ActionResult::failed(formatted(
+      "the fence device did not report power state '{}'{}{}", wanted == Power::off ? "off" : "on",
+      refused_logins < kMaxRefusedLogins ? " before the timeout" : "", problem));
 }
 
 }  // namespace
@@ -109,23 +150,29 @@ Status PowerAgent::check_values(const ActionContext& context) const {
   return check(context);
 }
 
-/// Without a script, a device that is slow or briefly silent gets the whole timeout.
+/// A device that has responded gets the whole timeout, because the script would be no faster.
+/// Without a script, so does a silent one.
 Result<PowerAgent::Session> PowerAgent::open(const ActionContext& context) {
   if (const Status supported = check_values(context); !supported) {
     return supported.error();
   }
   const auto end = context.deadline() - kMargin;
-  const auto deadline =
-      can_run_script(context) ? std::min(Clock::now() + kConnectTimeout, end) : end;
+  const Result<std::string> address = resolve(parameter(context, "ip", "ipaddr"), end);
+  if (!address) {
+    return address.error();
+  }
+  const bool has_script = can_run_script(context);
   while (true) {
     const auto begin = Clock::now();
-    Result<std::unique_ptr<PowerSwitch>> device = connect(context, deadline);
-    const Result<Power> state = device ? (*device)->read(deadline) : device.error();
+    Result<std::unique_ptr<PowerSwitch>> device =
+        connect(context, *address, has_script ? std::min(begin + kConnectTimeout, end) : end);
+    const Result<Power> state = device ? (*device)->read(end) : device.error();
     if (state) {
       return Session{std::move(*device), *state};
     }
-    // A prompt refusal is not repeated, because failed logins can lock the account.
-    if (Clock::now() - begin < kConnectTimeout || Clock::now() >= deadline) {
+    // A refusal is not repeated, because failed logins can lock the account.
+    if (has_script || state.error().code == Errc::permission_denied ||
+        Clock::now() - begin < kConnectTimeout || Clock::now() >= end) {
       return state.error();
     }
   }
@@ -154,12 +201,7 @@ ActionResult PowerAgent::switch_to(Power wanted, const ActionContext& context) {
     return result_of(context, session.error());
   }
   const seconds power_wait = seconds_of(context, "power_wait").value_or(seconds(0));
-  const seconds limit = seconds_of(context, "power_timeout").value_or(seconds(0));
-  auto deadline = context.deadline() - kMargin;
-  if (limit > seconds(0)) {
-    deadline = std::min(deadline, Clock::now() + power_wait + limit);
-  }
-  return reach(*session->device, wanted, session->state, power_wait, deadline);
+  return reach(*session->device, wanted, session->state, power_wait, context.deadline() - kMargin);
 }
 
 std::string parameter(const ActionContext& context, const char* name, const char* older_name) {
@@ -175,28 +217,6 @@ std::optional<unsigned short> port_of(const ActionContext& context) {
 bool is_enabled(std::string_view value) {
   const std::string word = lower_case(value);
   return word == "1" || word == "yes" || word == "on" || word == "true";
-}
-
-/// getaddrinfo() has no timeout, so it runs in a thread that may outlive the call.
-Result<std::string> resolve(const std::string& host, Clock::time_point deadline) {
-  std::packaged_task<std::string()> lookup([host] {
-    addrinfo* found = nullptr;
-    std::array<char, NI_MAXHOST> text{};
-    if (::getaddrinfo(host.c_str(), nullptr, nullptr, &found) == 0) {
-      ::getnameinfo(found->ai_addr, found->ai_addrlen, text.data(), text.size(), nullptr, 0,
-                    NI_NUMERICHOST);
-      ::freeaddrinfo(found);
-    }
-    return std::string(text.data());
-  });
-  std::future<std::string> answer = lookup.get_future();
-  std::thread(std::move(lookup)).detach();
-  std::string address =
-      answer.wait_until(deadline) == std::future_status::ready ? answer.get() : "";
-  if (address.empty()) {
-    return fail(Errc::not_found, "cannot resolve " + host);
-  }
-  return address;
 }
 
 }  // namespace mainstay::power

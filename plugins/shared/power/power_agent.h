@@ -19,6 +19,7 @@ using Clock = agent::ActionContext::Clock;
 enum class Power { on, off, unknown };
 
 /// One session with a device. Each call returns by its deadline; the destructor ends the session.
+/// A call fails with Errc::permission_denied if the device refuses the login.
 class PowerSwitch {
  public:
   virtual ~PowerSwitch() = default;
@@ -31,7 +32,8 @@ class PowerSwitch {
 inline constexpr auto kActions = std::to_array<agent::Action>(
     {{.name = "on"}, {.name = "off"}, {.name = "reboot"}, {.name = "status"}, {.name = "monitor"}});
 
-/// Reads the parameters power_wait and power_timeout, which the plugin must describe.
+/// Reads the parameters ip, ipaddr, power_wait and power_timeout, which the plugin must describe.
+/// Like the script in a cluster, it ignores the value of power_timeout.
 class PowerAgent : public agent::ResourceAgent {
  public:
   agent::ActionResult start(const agent::ActionContext& context) override {
@@ -54,8 +56,10 @@ class PowerAgent : public agent::ResourceAgent {
   virtual bool can_run_script(const agent::ActionContext& context) const {
     return context.has_script();
   }
-  /// After an error the script runs the action: it may support what the plugin does not.
+  /// Returns as soon as the device at the numeric `address` has responded. After an error the
+  /// script runs the action: it may support what the plugin does not.
   virtual Result<std::unique_ptr<PowerSwitch>> connect(const agent::ActionContext& context,
+                                                       const std::string& address,
                                                        Clock::time_point deadline) = 0;
 
  private:
@@ -78,8 +82,5 @@ std::optional<unsigned short> port_of(const agent::ActionContext& context);
 
 /// Whether the fence-agents library takes this value as true.
 bool is_enabled(std::string_view value);
-
-/// The numeric form of a host name or address.
-Result<std::string> resolve(const std::string& host, Clock::time_point deadline);
 
 }  // namespace mainstay::power

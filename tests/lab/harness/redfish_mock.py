@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """redfish_mock.py ADDRESS FOLDER USER PASSWORD: a Redfish service for one system, whose switch is the program FOLDER/power.
 
-Prints one line when it listens.
+Prints one line when it listens, and lists the requests in FOLDER/requests. If FOLDER/status exists, each response has that status.
 """
 
 import base64
 import http.server
 import json
+import pathlib
 import ssl
 import subprocess
 import sys
@@ -25,6 +26,10 @@ class Service(http.server.BaseHTTPRequestHandler):
     wbufsize = -1
 
     def answer(self, status, document=None):
+        with open(f"{FOLDER}/requests", "a", encoding="utf-8") as requests:
+            print(self.command, self.path, file=requests)
+        if (forced := pathlib.Path(FOLDER, "status")).exists():
+            status, document = int(forced.read_text(encoding="ascii")), None
         body = json.dumps(document or {}).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))

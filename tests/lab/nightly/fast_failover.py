@@ -102,7 +102,7 @@ class Story:
 
     def ignored_off(self):
         self.admin.chapter('The BMC accepts "off" and the power stays on: node2 is not fenced')
-        self.admin.type("node1", "mainstay stonith update ipmi-node2 power_timeout=2")
+        self.admin.type("node1", "mainstay stonith update ipmi-node2 pcmk_reboot_timeout=2")
         self.bmcs.ignoring_off.add("node2")
         self.admin.type("node1", "mainstay stonith fence node2", code=1, expect="did not report power state 'off'")
         self.bmcs.ignoring_off.clear()
@@ -130,7 +130,7 @@ class Story:
     def script_fallback(self):
         self.admin.chapter("The script serves a parameter that the plugin does not know")
         self.settle_on("node1")
-        self.admin.type("node1", "mainstay stonith update ipmi-node2 ipmitool_timeout=3 power_timeout=")
+        self.admin.type("node1", "mainstay stonith update ipmi-node2 ipmitool_timeout=3 pcmk_reboot_timeout=")
         self.fail_over("node2", lambda host: host.power_off(), "power loss, script fence_ipmilan")
         self.admin.type("node1", "journalctl -u mainstayd -g 'shell agent used'", expect="ipmitool_timeout")
 

@@ -62,7 +62,9 @@ TEST(FencingDevice, DelaysHaveABaseAndARandomPart) {
 TEST(FencingDevice, EachActionMayHaveATimeout) {
   const Device device = with({{"pcmk_off_timeout", "90s"}, {"pcmk_reboot_timeout", "soon"}});
   EXPECT_EQ(timeout_of(device, "off", Duration{60'000}), Duration{90'000});
-  EXPECT_EQ(timeout_of(device, "reboot", Duration{60'000}), Duration{60'000});
+  EXPECT_EQ(timeout_of(device, "on", Duration{60'000}), Duration{60'000});
+  EXPECT_EQ(timeout_of(device, "reboot", Duration{60'000}), Duration{90'000});
+  EXPECT_EQ(timeout_of(device, "reboot", Duration{120'000}), Duration{120'000});
 }
 
 }  // namespace
