@@ -3,7 +3,9 @@
 #include <poll.h>
 #include <sys/stat.h>
 
+#include <cstdlib>
 #include <set>
+#include <thread>
 
 #include "core/executor/host/leftovers.h"
 #include "core/executor/host/process_table.h"
@@ -132,6 +134,29 @@ TEST_F(ScriptServices, WatchesThePidFileOfAServiceThatItDidNotStartButSignalsNot
   EXPECT_EQ(monitor().exit_code, 7);
   EXPECT_EQ(act("stop").exit_code, 0);
   EXPECT_TRUE(lives(process("worker")));
+}
+
+TEST_F(ScriptServices, WatchesTheSuccessorOfAReloadedDaemon) {
+  start_and_monitor();
+  const host::ProcessId old_master = process("master");
+  const host::ProcessId old_worker = process("worker");
+  const std::string reload = "sleep 600 >/dev/null 2>&1 & echo $! >" + directory_ + "/S.master";
+  ASSERT_EQ(std::system(reload.c_str()), 0);  // NOLINT(cert-env33-c,concurrency-mt-unsafe)
+  const host::ProcessId successor = process("master");
+  if (host::find_process(successor).value_or(host::ProcessEntry{}).parent != 1) {
+    GTEST_SKIP() << "the test runs below a subreaper";
+  }
+  while (lives(successor) && host::name_of(successor.pid) != "sleep") {
+    std::this_thread::yield();
+  }
+  kill(old_worker);
+  kill_and_await_hint(old_master);
+  for (hints_ = 1; hints_ > 0;) {  // A zombie causes further monitors.
+    hints_ = 0;
+    const model::ActionOutcome outcome = monitor();
+    EXPECT_TRUE(outcome.exit_code == 0 && outcome.watched);
+  }
+  kill_and_await_hint(successor);
 }
 
 TEST_F(ScriptServices, DoesNotWatchThePidFileOfASupervisedProcess) {

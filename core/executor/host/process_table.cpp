@@ -89,6 +89,12 @@ std::string cgroup_of(pid_t pid) {
   return {};
 }
 
+std::string name_of(pid_t pid) {
+  std::string name;
+  std::getline(std::ifstream("/proc/" + std::to_string(pid) + "/comm"), name);
+  return name;
+}
+
 std::optional<ProcessId> process_of_pid_file(const std::string& path) {
   // The service's user controls the file, and could replace it with a FIFO or a link to a device.
   const UniqueFd file(

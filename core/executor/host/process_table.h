@@ -45,6 +45,9 @@ std::vector<ProcessEntry> members_of(const std::string& cgroup);
 /// if it has none.
 std::string cgroup_of(pid_t pid);
 
+/// The name of the process's program, cut to 15 characters. Empty if the process does not exist.
+std::string name_of(pid_t pid);
+
 /// The living process that a PID file names. Nothing for PID 1, and for anything but a regular
 /// file.
 std::optional<ProcessId> process_of_pid_file(const std::string& path);

@@ -15,6 +15,7 @@
 #include "core/executor/host/exit_watch.h"
 #include "core/executor/host/leftovers.h"
 #include "core/executor/host/subreaper.h"
+#include "core/executor/host/successors.h"
 
 namespace mainstay::executor::host {
 namespace {
@@ -153,6 +154,7 @@ struct ScriptServices::Service {
   SteadyClock::time_point started_at;
   int quick_failures = 0;
   int zombie_checks = 0;
+  Successors successors;
 
   std::mutex mutex;  ///< for the member below
   std::unique_ptr<ExitWatch> watch;
@@ -268,6 +270,7 @@ ScriptServices::Outcome ScriptServices::monitor(Service& service, const agent::A
   service.zombie_checks = 0;
   record = std::move(current);
   add_pid_file_roots(record);
+  service.successors.add_to(record);
   outcome.is_watched = !call.is_probe() && watch(service, call.interval);
   return outcome;
 }

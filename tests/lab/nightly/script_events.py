@@ -31,7 +31,7 @@ BY_TYPE = {agent.type: agent for agent in AGENTS if agent.type in SERVES}
 @pytest.fixture(scope="module")
 def admin(request, open_lab, package):
     """A fenced two-node cluster whose resources run on node1."""
-    names = sorted({name for agent in BY_TYPE.values() for name in agent.packages})
+    names = sorted({name for agent in BY_TYPE.values() for name in agent.packages} | {"haproxy"})
     packages.fetch(names, PACKAGES)
     with open_lab(request.node, ["node1", "node2"], [package]) as lab:
         lab.boot_all()
@@ -175,3 +175,21 @@ def test_frozen_unit_fails_its_health_check(admin):
     admin.type("node1", "systemctl kill --signal=STOP nginx")
     admin.type_until("node1", "mainstay status", expect="health check of localhost failed: no response")
     admin.type_until("node1", f"[ $(cat /run/nginx.pid) != {master} ] && curl -fsS -o /dev/null http://localhost/")
+
+
+def test_haproxy_is_watched_after_reloads(admin):
+    """An administrator's reload replaces the process, and the init script has no parameter for the PID file."""
+    admin.type("node1", "printf 'listen web\\n bind :8080\\n server self 127.0.0.1:80\\n' >/etc/haproxy/haproxy.cfg")
+    admin.type("node1", r"printf '#!/bin/sh\nSYSTEMCTL_SKIP_REDIRECT=1 exec /etc/init.d/haproxy $1\n' >/etc/init.d/proxy && "
+                        "chmod +x /etc/init.d/proxy")
+    admin.type("node1", "mainstay resource create S lsb:proxy op monitor interval=300s --wait=120")
+    await_watch(admin)
+    for _ in range(2):
+        old = admin.type("node1", "cat /run/haproxy.pid").out.strip()
+        admin.type("node1", "/etc/init.d/proxy reload")
+        admin.type_until("node1", f"kill -0 {old}", code=1)
+        admin.type_until("node1", "grep -w $(cat /run/haproxy.pid) /run/mainstay/processes/S.json")
+    await_watch(admin)
+    admin.type("node1", "mainstay status", reject="Failed Resource Actions")
+    old = admin.type("node1", "cat /run/haproxy.pid && kill -KILL $(cat /run/haproxy.pid)").out.strip()
+    admin.type_until("node1", "kill -0 $(cat /run/haproxy.pid) && cat /run/haproxy.pid", reject=f"^{old}$")
