@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the bytes of every message between processes with those in recorded/. Other releases
-// read and write these bytes, so a recorded line must not change. MAINSTAY_RECORD_FORMATS=1 writes
-// the files, for a new sample.
+// Compares the bytes of every message and record between processes with those in recorded/. Other
+// releases read and write these bytes, so a recorded line must not change.
+// MAINSTAY_RECORD_FORMATS=1 writes the files, for a new sample.
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <functional>
 
@@ -15,9 +17,12 @@
 #include "core/controller/replica/replica.h"
 #include "core/controller/wire/link_protocol.h"
 #include "core/controller/wire/packed_messages.h"
+#include "core/executor/host/action_record.h"
 #include "core/executor/host_protocol.h"
+#include "core/executor/started.h"
 #include "core/ipc/audited_command.h"
 #include "core/membership/corosync_frames.h"
+#include "core/report/status/procedure_record.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay {
@@ -250,6 +255,74 @@ TEST(Formats, RestartRecord) {
   recording.add(encode(RestartRecord{.ring = 1}));
   recording.add(encode(full_restart_record()));
   recording.compare_with("restart_record");
+}
+
+TEST(Formats, RestartRecordOfARemoteNode) {
+  Recording recording(Recording::Syntax::cbor, [](const std::string& bytes) {
+    const RestartRecord record = decode_restart_record(bytes);
+    return record == RestartRecord{} ? std::nullopt : std::optional(encode(record));
+  });
+  recording.add(encode(RestartRecord{.attributes = {{"name", "value"}}}));
+  recording.compare_with("remote_restart_record");
+}
+
+TEST(Formats, UnfinishedCommand) {
+  Recording recording(Recording::Syntax::json,
+                      round_trip(report::parse_procedure_record, report::record_text));
+  recording.add(report::record_text({"cluster setup c n", {"cluster", "setup"}, "node1", "saved"}));
+  recording.compare_with("unfinished_command");
+}
+
+/// The records that the next daemon finds in the run directory.
+class RunDirectoryFormats : public testing::Test {
+ protected:
+  RunDirectoryFormats() { std::filesystem::create_directory(directory_); }
+  ~RunDirectoryFormats() override { std::filesystem::remove_all(directory_); }
+
+  std::string directory_ = formatted("{}formats-{}", testing::TempDir(), ::getpid());
+};
+
+TEST_F(RunDirectoryFormats, StartRecord) {
+  const std::string path = directory_ + "/A.json";
+  const auto start = [&](const executor::Started& entry) {
+    model::ActionRequest request;
+    request.resource = "A";
+    request.action = "start";
+    request.agent = entry.agent;
+    request.parameters = entry.parameters;
+    request.meta = entry.meta;
+    request.force_shell = entry.force_shell;
+    std::filesystem::remove(path);
+    EXPECT_TRUE(executor::StartedResources(system_files(), directory_).begins(request));
+    const std::string line = read_file(path, 4096).value_or("");
+    return line.substr(0, line.find('\n'));
+  };
+  Recording recording(Recording::Syntax::json, [&](const std::string& text) {
+    std::ofstream(path) << text;
+    const auto entries = executor::StartedResources(system_files(), directory_).entries();
+    return entries.empty() ? std::nullopt : std::optional(start(entries.begin()->second));
+  });
+  recording.add(start({.agent = {"ocf", "p", "T"},
+                       .parameters = {{"p", "q"}},
+                       .meta = {{"clone-max", "2"}},
+                       .force_shell = true}));
+  recording.compare_with("start_record");
+}
+
+TEST_F(RunDirectoryFormats, ActionRecord) {
+  const executor::host::ActionRecordFile file(directory_, "A");
+  const std::string path = directory_ + "/A";
+  const auto write = [&](const executor::host::ActionRecord& record) {
+    EXPECT_TRUE(file.write(record));
+    return std::filesystem::read_symlink(path).string();
+  };
+  Recording recording(Recording::Syntax::binary, [&](const std::string& target) {
+    file.remove();
+    std::filesystem::create_symlink(target, path);
+    return write(file.read().value_or(executor::host::ActionRecord{}));
+  });
+  recording.add(write({.mark = 1, .host = {2, 3}, .session = 4}));
+  recording.compare_with("action_record");
 }
 
 Replica busy_replica(int level) {
