@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A second link and a quorum device, Debian's, come to a running cluster and leave it. Changed timeouts, and a request to halt."""
 
+import time
+
 import pytest
 
 from harness import packages
@@ -8,6 +10,8 @@ from harness.running import ROOT
 
 PACKAGES = f"{ROOT}/out/lab/packages"
 VOTES = "corosync-quorumtool"
+# knet multiplies the ping timeout of a new link by a factor that shrinks every second. It reports neither the factor nor its end.
+KNET_BACKOFF = 12
 PING_TIMEOUTS = "corosync-cmapctl | grep 'runtime.*knet_ping_timeout'"
 
 
@@ -78,6 +82,7 @@ def test_second_link_protects_after_a_change_of_the_token(lab, admin):
                         "--start --wait=60")
     admin.configure_fencing(["node1", "node2"])
     admin.type("node1", "mainstay cluster profile fast")
+    time.sleep(KNET_BACKOFF)
     lab.network.set_cables("node2", "down", ("eth0",))
     admin.type_until("node1", "journalctl -u corosync | tac | sed '/Config reload/q'", expect="link: 0 is down")
     admin.type("node1", "mainstay resource create D ocf:heartbeat:Dummy clone --wait=60")

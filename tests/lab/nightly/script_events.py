@@ -190,6 +190,6 @@ def test_haproxy_is_watched_after_reloads(admin):
         admin.type_until("node1", f"kill -0 {old}", code=1)
         admin.type_until("node1", "grep -w $(cat /run/haproxy.pid) /run/mainstay/processes/S.json")
     await_watch(admin)
-    admin.type("node1", "mainstay status", reject="Failed Resource Actions")
+    admin.type("node1", "mainstay status", reject="S .*monitor on node1")
     old = admin.type("node1", "cat /run/haproxy.pid && kill -KILL $(cat /run/haproxy.pid)").out.strip()
     admin.type_until("node1", "kill -0 $(cat /run/haproxy.pid) && cat /run/haproxy.pid", reject=f"^{old}$")

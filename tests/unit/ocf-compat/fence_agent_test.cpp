@@ -43,7 +43,7 @@ AgentCall fence(const std::string& action, std::map<std::string, std::string> pa
 
 TEST(FenceOptions, KeepTheNodenameOfTheDevice) {
   EXPECT_EQ(*fence_options(fence("off", {{"nodename", "192.168.56.12"}}), power_switch({})),
-            "nodename=192.168.56.12\naction=off\n");
+            "nodename=192.168.56.12\nport=7\naction=off\n");
 }
 
 TEST(FenceOptions, SayTheTargetAndLastTheAction) {
@@ -56,7 +56,8 @@ TEST(FenceOptions, SayTheTargetAndLastTheAction) {
             "ip=10.0.0.1\nnodename=node2\nplug=7\naction=off\n");
   EXPECT_EQ(*fence_options(fence("off", {}), power_switch({"port"})),
             "nodename=node2\nport=7\naction=off\n");
-  EXPECT_EQ(*fence_options(fence("off", {}), power_switch({})), "nodename=node2\naction=off\n");
+  EXPECT_EQ(*fence_options(fence("off", {}), power_switch({})),
+            "nodename=node2\nport=7\naction=off\n");
 }
 
 TEST(FenceOptions, ADeviceWithAPortOfItsOwnKeepsIt) {
@@ -74,10 +75,10 @@ TEST(FenceOptions, ADeviceWithAPortOfItsOwnKeepsIt) {
 TEST(FenceOptions, ActionsMayBeCalledOtherwise) {
   AgentInfo info = power_switch({});
   EXPECT_EQ(*fence_options(fence("reboot", {{"pcmk_reboot_action", "off"}}), info),
-            "nodename=node2\naction=off\n");
+            "nodename=node2\nport=7\naction=off\n");
   std::erase_if(info.actions, [](const auto& action) { return action.name == "reboot"; });
   EXPECT_EQ(*fence_options(fence("reboot", {{"pcmk_off_action", "diag"}}), info),
-            "nodename=node2\naction=diag\n");
+            "nodename=node2\nport=7\naction=diag\n");
   AgentCall start = fence("start", {});
   start.meta.clear();
   EXPECT_EQ(*fence_options(start, info), "action=monitor\n");
