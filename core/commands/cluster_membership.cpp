@@ -2,6 +2,7 @@
 // `mainstay cluster node add` and `cluster node remove`.
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <optional>
 
 #include "core/api/transport/known_hosts.h"
@@ -13,11 +14,13 @@
 #include "core/commands/new_hosts.h"
 #include "core/corosync_conf/conf_device.h"
 #include "core/corosync_conf/conf_nodes.h"
+#include "core/hosts/booth.h"
 #include "core/hosts/confirmation.h"
 #include "core/hosts/gates.h"
 #include "core/hosts/quorum_device.h"
 #include "core/hosts/remote_hosts.h"
 #include "core/hosts/sbd.h"
+#include "core/hosts/secrets.h"
 #include "core/report/config/node_references.h"
 
 namespace mainstay::cli {
@@ -149,8 +152,30 @@ void warn_if_unfenceable(const Invocation& invocation, const std::string& node) 
   }
 }
 
+/// The contents by the labels of cluster_file(). A resource that lacks one fails on the new node.
+std::map<std::string, Result<std::string>> files_of_resources() {
+  constexpr std::size_t kMaxSize = 65'536;
+  std::map<std::string, Result<std::string>> files;
+  for (const auto& [resource, parameter] : known_secrets()) {
+    for (const std::string& name : {parameter, parameter + kSecretDigestEnding}) {
+      files.emplace(formatted("secrets/{}/{}", resource, name),
+                    read_file(secret_path(resource, name), kMaxSize));
+    }
+  }
+  for (const std::string& name : system_files().list(kBoothDirectory).value_or({})) {
+    if (name.ends_with(".conf") || name.ends_with(".key")) {
+      files.emplace("booth/" + name, read_file(kBoothDirectory + name, kMaxSize));
+    }
+  }
+  if (auto sites = read_file(RebootState::kRecoverySites, kMaxSize);
+      sites || is_read_error(sites.error())) {
+    files.emplace("disaster-recovery config", std::move(sites));
+  }
+  return files;
+}
+
 /// The files that a new node receives from this one.
-Result<std::vector<HostFile>> keys_for_new_node() {
+Result<std::vector<HostFile>> files_for_new_node() {
   auto key = read_file(corosync_conf::kAuthkeyPath, kMaxKeySize);
   if (!key) {
     return key.error();
@@ -161,6 +186,14 @@ Result<std::vector<HostFile>> keys_for_new_node() {
     files.push_back(*secret);
   } else if (is_read_error(secret.error())) {
     return secret.error();
+  }
+  for (auto& [label, content] : files_of_resources()) {
+    if (auto file = content ? cluster_file(label, std::move(*content)) : content.error()) {
+      files.push_back(std::move(*file));
+    } else {
+      print_warning(
+          formatted("the new node does not receive '{}': {}", label, file.error().context));
+    }
   }
   return files;
 }
@@ -192,7 +225,7 @@ int add_node(const Invocation& invocation) {
       return print_error(added.error());
     }
   }
-  auto files = keys_for_new_node();
+  auto files = files_for_new_node();
   if (!files) {
     return print_error(files.error());
   }

@@ -94,6 +94,31 @@ Status put_requested_options(ConfSection& conf, const std::vector<Strings>& more
   return Done{};
 }
 
+/// In "cluster setup node1 node2", the first node would become the name of the cluster.
+Status check_cluster_name(const Invocation& invocation, const CorosyncConf& conf) {
+  const Strings nodes = names_of(conf);
+  const std::string& name = conf.cluster_name;
+  if (invocation.has("name") || invocation.has("corosync_conf") ||
+      std::ranges::count(nodes, name) > 0) {
+    return Done{};
+  }
+  const auto present = configured_cluster();
+  const std::string own = host_name();
+  const bool is_node = name == own || name == own.substr(0, own.find('.')) ||
+                       (present && std::ranges::count(names_of(*present), name) > 0);
+  // A node may have a longer name than its cluster, such as db.example.com in the cluster db.
+  if (!is_node || std::ranges::any_of(nodes, [&](const std::string& node) {
+        return node.starts_with(name + '.') || (is_this_host(name) && is_this_host(node));
+      })) {
+    return Done{};
+  }
+  return fail(Errc::invalid_input,
+              formatted("cannot set up the cluster: its name is missing, because '{0}' is a node. "
+                        "Did you mean 'mainstay cluster setup NAME {0} {1}'? To give the cluster "
+                        "that name, write '--name {0}'",
+                        name, join(nodes, " ")));
+}
+
 Result<CorosyncConf> requested_cluster(const Invocation& invocation, Strings args) {
   CorosyncConf conf;
   conf.cluster_name = invocation.value_of("name");
@@ -110,6 +135,9 @@ Result<CorosyncConf> requested_cluster(const Invocation& invocation, Strings arg
     return nodes.error();
   }
   conf.nodes = *nodes;
+  if (const Status named = check_cluster_name(invocation, conf); !named) {
+    return named.error();
+  }
   if (const Status resolved = resolve_addresses(invocation, conf, invocation.force); !resolved) {
     return resolved.error();
   }

@@ -92,7 +92,7 @@ bool are_free(const Strings& nodes, const RecordedProcedure& recorded, bool forc
         (force ? "Warning: " : "Error: ") + host +
         ": The host seems to be in a cluster already as cluster configuration files have been "
         "found on the host" +
-        (force ? "" : ", use --force to override"));
+        (force ? ". Its cluster configuration is destroyed" : ", use --force to override"));
   }
   if (!busy->empty() && !force) {
     print_notice(

@@ -16,11 +16,6 @@ namespace mainstay::cli {
 namespace {
 
 constexpr std::size_t kMaxSize = 65'536;
-constexpr const char* kDigestEnding = ".sign";  // Pacemaker's tools look for it
-
-std::string path_of(const std::string& resource, const std::string& parameter) {
-  return executor::ScriptPlaces{}.secrets_directory() + "/" + resource + "/" + parameter;
-}
 
 std::string without_line_end(std::string text) {
   if (text.ends_with('\n')) {
@@ -31,9 +26,13 @@ std::string without_line_end(std::string text) {
 
 }  // namespace
 
+std::string secret_path(const std::string& resource, const std::string& parameter) {
+  return executor::ScriptPlaces{}.secrets_directory() + "/" + resource + "/" + parameter;
+}
+
 Procedure write_secret(const std::string& resource, const std::string& parameter,
                        const std::string& value) {
-  const std::string path = path_of(resource, parameter);
+  const std::string path = secret_path(resource, parameter);
   const std::string label = "secrets/" + resource + "/" + parameter;
   const Strings hosts = hosts_of_cluster();
   const std::string failure = "unable to write the secret";
@@ -44,13 +43,13 @@ Procedure write_secret(const std::string& resource, const std::string& parameter
            .failure = failure},
           {.announced = {},
            .hosts = hosts,
-           .action = HostFile{label + kDigestEnding, path + kDigestEnding, 0600,
+           .action = HostFile{label + kSecretDigestEnding, path + kSecretDigestEnding, 0600,
                               is_wiped ? "" : cib::md5_hex(value) + "\n"},
            .failure = failure}};
 }
 
 Result<std::string> read_secret(const std::string& resource, const std::string& parameter) {
-  const std::string path = path_of(resource, parameter);
+  const std::string path = secret_path(resource, parameter);
   auto value = read_file(path, kMaxSize);
   if (!value && is_read_error(value.error())) {
     return value;
@@ -60,7 +59,7 @@ Result<std::string> read_secret(const std::string& resource, const std::string& 
                                      " of resource " + resource);
   }
   std::string secret = without_line_end(*value);
-  const auto digest = read_file(path + kDigestEnding, kMaxSize);
+  const auto digest = read_file(path + kSecretDigestEnding, kMaxSize);
   if (!digest && is_read_error(digest.error())) {
     return digest.error();
   }
@@ -99,7 +98,7 @@ std::vector<std::pair<std::string, std::string>> known_secrets() {
   for (const auto& entry : std::filesystem::recursive_directory_iterator(
            executor::ScriptPlaces{}.secrets_directory(), ignored)) {
     const std::filesystem::path& path = entry.path();
-    if (entry.is_regular_file(ignored) && path.extension() != kDigestEnding &&
+    if (entry.is_regular_file(ignored) && path.extension() != kSecretDigestEnding &&
         entry.file_size(ignored) > 0) {
       known.emplace_back(path.parent_path().filename(), path.filename());
     }

@@ -15,6 +15,12 @@ namespace mainstay::cli {
 /// Stands in the configuration for the value.
 inline constexpr const char* kSecretMark = "lrm://";
 
+/// The file with this ending has the digest of the value. Pacemaker's tools look for it.
+inline constexpr const char* kSecretDigestEnding = ".sign";
+
+/// The file with the value on this host.
+std::string secret_path(const std::string& resource, const std::string& parameter);
+
 /// Writes the value on all hosts of the cluster; an empty one wipes it out.
 Procedure write_secret(const std::string& resource, const std::string& parameter,
                        const std::string& value);
