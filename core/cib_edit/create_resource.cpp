@@ -146,7 +146,9 @@ Strings repeated_operations(const CreateArguments& arguments) {
 }
 
 /// Mistyped names would be written and never run.
-Strings unknown_operations(const agent::AgentInfo& metadata, const CreateArguments& arguments) {
+/// Those that are harmless go into `warnings` instead, because installation scripts have them.
+Strings unknown_operations(const agent::AgentInfo& metadata, const CreateArguments& arguments,
+                           Strings& warnings) {
   Strings known;
   for (const agent::ActionInfo& action : metadata.actions) {
     if (std::find(known.begin(), known.end(), action.name) == known.end()) {
@@ -159,8 +161,11 @@ Strings unknown_operations(const agent::AgentInfo& metadata, const CreateArgumen
   Strings errors;
   for (const OperationArguments& operation : arguments.operations) {
     if (!known.empty() && std::find(known.begin(), known.end(), operation.name) == known.end()) {
-      errors.push_back("'" + operation.name + "' is not a valid operation name value, use " +
-                       quoted_list(known));
+      const bool is_harmless = is_manual_action(operation.name) &&
+                               cib::parse_duration(interval_of(operation)) == Duration{0};
+      (is_harmless ? warnings : errors)
+          .push_back("'" + operation.name + "' is not a valid operation name value, use " +
+                     quoted_list(known));
     }
   }
   return errors;
@@ -439,7 +444,7 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
   CibChange change;
   if (metadata) {
     Strings findings = parameter_complaints(*metadata, arguments.parameters, true);
-    const Strings unknown = unknown_operations(*metadata, arguments);
+    const Strings unknown = unknown_operations(*metadata, arguments, change.warnings);
     findings.insert(findings.end(), unknown.begin(), unknown.end());
     if (arguments.promotable && !agent::has_action(*metadata, "promote")) {
       findings.push_back(cannot_promote(agent.text(), arguments.id));
@@ -447,12 +452,19 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
     if (!findings.empty() && !arguments.force) {
       return fail(Errc::invalid_input, overridable_errors(findings));
     }
-    change.warnings = findings;
     for (const Strings& doubts :
-         {repeated_unique_values(cib, arguments.id, agent, *metadata, arguments.parameters),
+         {findings,
+          repeated_unique_values(cib, arguments.id, agent, *metadata, arguments.parameters),
           doubtful_values(*metadata, arguments.parameters),
           misplaced_parameters(*metadata, arguments.meta)}) {
       change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
+    }
+  }
+  for (const auto& [name, value] : arguments.meta) {
+    if (arguments.clone && is_only_for_clones(name) && !arguments.clone_meta.contains(name)) {
+      change.warnings.push_back(formatted("'{}' has no effect on '{}'. Write it after '{}'", name,
+                                          arguments.id,
+                                          arguments.promotable ? "promotable" : "clone"));
     }
   }
   for (const Options* meta : {&arguments.meta, &arguments.clone_meta}) {

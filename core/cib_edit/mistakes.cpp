@@ -17,12 +17,6 @@ namespace {
 
 constexpr const char* kSuggestion = ". Did you mean ";
 
-bool is_only_for_clones(const std::string& name) {
-  const cib::Option* const option = cib::find_option(cib::OptionOwner::resource, name);
-  return option != nullptr && (option->text.starts_with("For clones") ||
-                               option->text.starts_with("For promotable clones"));
-}
-
 /// For a name that is valid in another place. `of_resource`: the command defines a resource.
 std::string proper_place(const std::string& name, const std::string& value, bool of_resource) {
   const auto remedy = [&](const char* kind, const char* words) {
@@ -91,6 +85,12 @@ std::string doubt_about_value(const agent::ParameterInfo& parameter, const std::
 }
 
 }  // namespace
+
+bool is_only_for_clones(const std::string& name) {
+  const cib::Option* const option = cib::find_option(cib::OptionOwner::resource, name);
+  return option != nullptr && (option->text.starts_with("For clones") ||
+                               option->text.starts_with("For promotable clones"));
+}
 
 std::string likely_name(const std::string& typed, const Strings& known) {
   const auto same = std::ranges::find(known, without_separators(typed), without_separators);

@@ -14,6 +14,9 @@ class xml_node;
 
 namespace mainstay::cib_edit {
 
+/// Whether the meta attribute has an effect only on a clone.
+bool is_only_for_clones(const std::string& name);
+
 /// The known name that the user most likely meant: a near one, or the shortest that begins or ends
 /// with `typed` as a word. Empty if there is none.
 std::string likely_name(const std::string& typed, const Strings& known);

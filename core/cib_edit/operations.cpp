@@ -21,19 +21,24 @@ namespace {
 
 constexpr const char* kCheckLevel = "OCF_CHECK_LEVEL";
 
-/// Mistyped names would be written and never run.
-Status check_operation(const OperationArguments& operation, bool force) {
+/// Mistyped names would be written and never run. pcs accepts any name, and scripts rely on that.
+Status check_operation(CibChange& change, const OperationArguments& operation, bool force) {
+  const Strings known = {"start",  "stop",       "monitor",      "promote", "demote",
+                         "notify", "migrate_to", "migrate_from", "reload",  "reload-agent"};
+  const bool is_known = std::ranges::count(known, operation.name) > 0;
   Strings errors = operation_errors(operation);
   if (!force && operation.name.find('=') != std::string::npos) {
     errors.push_back(formatted("the name of the operation is missing. Did you mean 'monitor {}'?",
                                operation.name));
-  } else if (!force && !cib::is_one_of(operation.name,
-                                       {"start", "stop", "monitor", "promote", "demote", "notify",
-                                        "migrate_to", "migrate_from", "reload", "reload-agent"})) {
+  } else if (!force && !is_known && !is_manual_action(operation.name) &&
+             !likely_name(operation.name, known).empty()) {
     errors.push_back(
         formatted("'{}' is not a valid operation name value: the cluster never runs this "
                   "operation, use --force to override",
                   operation.name));
+  } else if (!is_known && cib::parse_duration(interval_of(operation)) == Duration{0}) {
+    change.warnings.push_back(formatted(
+        "the operation '{}' has no effect, because the cluster never runs it", operation.name));
   }
   return errors.empty() ? Status(Done{}) : fail(Errc::invalid_input, join(errors, "\nError: "));
 }
@@ -94,6 +99,11 @@ std::string interval_of(const OperationArguments& operation) {
   return operation.name == "monitor" ? "60s" : "0s";
 }
 
+bool is_manual_action(const std::string& name) {
+  return cib::is_one_of(name, {"restart", "try-restart", "force-reload", "status", "recover",
+                               "validate-all", "meta-data"});
+}
+
 Strings operation_errors(const OperationArguments& operation) {
   Strings errors;
   for (const auto& [name, value] : operation.options) {
@@ -141,7 +151,7 @@ Status update_operations(CibChange& change, const cib::Document& cib,
   std::vector<pugi::xml_node> kept(present.begin(), present.end());
   std::vector<OperationArguments> written;
   for (const OperationArguments& operation : operations) {
-    if (Status possible = check_operation(operation, force); !possible) {
+    if (Status possible = check_operation(change, operation, force); !possible) {
       return possible;
     }
     const auto named = [&](const char* option) {
@@ -184,7 +194,8 @@ Result<CibChange> add_operation(const cib::Document& cib, const std::string& id,
   if (!primitive || std::string_view(primitive.name()) != "primitive") {
     return no_such_resource(id);
   }
-  if (const Status possible = check_operation(operation, force); !possible) {
+  CibChange change;
+  if (const Status possible = check_operation(change, operation, force); !possible) {
     return possible.error();
   }
   const auto present = primitive.child("operations").children("op");
@@ -192,7 +203,6 @@ Result<CibChange> add_operation(const cib::Document& cib, const std::string& id,
       !possible) {
     return possible.error();
   }
-  CibChange change;
   create_operation(change, cib, primitive, operation);
   return change;
 }

@@ -24,11 +24,14 @@ std::string interval_of(const OperationArguments& operation);
 /// Names and values of one operation's options, and what does not go together.
 Strings operation_errors(const OperationArguments& operation);
 
+/// Whether agents commonly have an action of that name which the cluster never requests by itself.
+bool is_manual_action(const std::string& name);
+
 /// Appends <op>. An id that was given goes before `id`.
 void append_operation(pugi::xml_node operations, const OperationArguments& operation,
                       const std::string& id);
 
-/// With `force` also one that no cluster runs.
+/// A name that the cluster does not use causes a warning. A likely misspelling requires `force`.
 Result<CibChange> add_operation(const cib::Document& cib, const std::string& id,
                                 const OperationArguments& operation, bool force = false);
 /// By its own id.

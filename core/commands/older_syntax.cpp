@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/mistakes.h"
 #include "core/commands/commands.h"
 
 namespace mainstay::cli {
@@ -196,11 +197,33 @@ Strings::const_iterator take_option(SortedArguments& sorted, CommandList chosen,
   return last;
 }
 
+/// With --master, pcs 0.9 gave the values after "meta" to the clone. The primitive inherits the
+/// others from it, so only the clone's own options must move.
+void move_clone_options(Strings& words) {
+  Strings kept;
+  Strings moved;
+  bool is_meta = false;
+  for (std::string& word : words) {
+    is_meta = word.find('=') == std::string::npos ? word == "meta" : is_meta;
+    const bool moves = is_meta && cib_edit::is_only_for_clones(std::string(name_of_option(word)));
+    (moves ? moved : kept).push_back(std::move(word));
+  }
+  // The ID of the resource may also be "master".
+  const auto after_keyword = std::find(kept.rbegin(), kept.rend(), "master").base();
+  kept.insert(std::find_if(after_keyword, kept.end(),
+                           [](const std::string& word) {
+                             return cib::is_one_of(word, {"meta", "op"});
+                           }),
+              moved.begin(), moved.end());
+  words = std::move(kept);
+}
+
 SortedArguments sort_arguments(const Strings& typed) {
   SortedArguments sorted;
   CommandList chosen = commands();
   CommandList below = chosen;
   bool options_ended = false;
+  bool is_master = false;
   const auto add_word = [&](const std::string& word) {
     sorted.words.push_back(word.size() > 1 && word[0] == '-' ? kShield + word : word);
     const auto named =
@@ -216,9 +239,13 @@ SortedArguments sort_arguments(const Strings& typed) {
     } else if (cib::is_one_of(*argument, {"--clone", "--master"}) &&
                begins(sorted.words, "resource create")) {
       add_word(argument->substr(2));
+      is_master = is_master || *argument == "--master";
     } else {
       argument = take_option(sorted, chosen, argument, typed.end());
     }
+  }
+  if (is_master) {
+    move_clone_options(sorted.words);
   }
   return sorted;
 }

@@ -331,7 +331,8 @@ int run_command_line(int argc, char** argv) {
   }
   const int exit_code = run(choice);
   update_pcsd_files(choice);
-  if (exit_code == kFailed || exit_code == kBadUsage) {
+  // Without an error, these codes are results, as those of `status --check` are.
+  if ((exit_code == kFailed || exit_code == kBadUsage) && !last_printed_error().context.empty()) {
     advise(choice, exit_code);
   }
   return exit_code;

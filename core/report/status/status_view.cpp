@@ -105,10 +105,10 @@ std::vector<std::string> migration_lines(const StatusView& view) {
       last = std::max(last, failure == node.last_failures.end() ? 0 : failure->second);
     }
     for (const auto& [id, sum] : sums) {
-      const int found = view.state.find_resource(id);
+      // The instances of an anonymous clone share one fail count, under the name of the primitive.
+      const int found = std::max(view.state.find_resource(id), view.state.find_resource(id + ":0"));
       const int threshold =
-          found < 0 ? model::kInfinity
-                    : view.state.resources[static_cast<std::size_t>(found)].migration_threshold;
+          found < 0 ? model::kInfinity : view.state.resource(found).migration_threshold;
       std::string line = formatted(
           "  * {}: migration-threshold={} fail-count={}", id, threshold,
           sum.first >= model::kInfinity ? std::string("INFINITY") : std::to_string(sum.first));

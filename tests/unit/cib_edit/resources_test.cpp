@@ -81,6 +81,12 @@ TEST(ResourceCreate, ForceStoresWhatTheMetaDataDoesNotKnowAndWarns) {
   EXPECT_THAT(cib.compact_text(), HasSubstr("name=\"foo\""));
 }
 
+TEST(ResourceCreate, OnlyWarnsOfAnOperationThatScriptsCommonlyHave) {
+  const auto created = create(two_nodes(), std::string(kVip) + " op restart timeout=120s");
+  ASSERT_TRUE(created) << created.error().context;
+  EXPECT_THAT(created->warnings, testing::Contains(HasSubstr("'restart'")));
+}
+
 TEST(ResourceCreate, RefusesWhatIsMistyped) {
   const auto cib = two_nodes();
   EXPECT_THAT(create(cib, std::string(kVip) + " op monitr interval=9s").error().context,

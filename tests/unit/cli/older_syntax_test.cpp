@@ -27,6 +27,10 @@ TEST(OlderSyntax, AreTodays) {
        {"resource show VIP", "resource show VIP"},
        {"resource show --groups", "resource group list"},
        {"resource create A Dummy --clone clone-max=2", "resource create A Dummy clone clone-max=2"},
+       {"resource create A Stateful meta master-max=2 priority=1 notify=true --master",
+        "resource create A Stateful meta priority=1 master master-max=2 notify=true"},
+       {"resource create master Stateful --master meta clone-max=2",
+        "resource create master Stateful master clone-max=2 meta"},
        {"resource ban A --master", "resource ban A --master"},
        {"cluster remote-node add vm A", "cluster node add-guest vm A"}});
 }

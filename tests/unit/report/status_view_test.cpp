@@ -37,6 +37,21 @@ TEST(StatusView, AJoiningNodeClaimsNothingOfTheOthers) {
   EXPECT_NE(json.find("\"role\": \"Unknown\""), std::string::npos) << json;
 }
 
+TEST(StatusView, ShowsTheMigrationThresholdOfAClonedPrimitive) {
+  const test::Element member = test::primitive("A").meta({{"migration-threshold", "1"}});
+  const test::Cib cib{
+      .epoch = 1,
+      .nodes = test::nodes(2),
+      .resources = {test::clone("C", test::group("G", {member}))},
+      .status = {test::node_state(1).transient({{"fail-count-A#start_0", "1", "f"}})}};
+  ipc::ClusterStatus cluster;
+  cluster.connected = true;
+  cluster.synced = true;
+  const cib::Document document = cib.document();
+  EXPECT_THAT(status_text(*make_status_view(document, cluster, LocalTime{}), true, false),
+              testing::HasSubstr("A: migration-threshold=1 fail-count=1"));
+}
+
 TEST(StatusView, AMemberSaysWhatItKnows) {
   const std::string text = status_text(view_of(true), false, false);
   EXPECT_NE(text.find("* Node node2: UNCLEAN (offline)"), std::string::npos) << text;
