@@ -50,6 +50,8 @@ void collect_excessive_counts(const pugi::xml_node& element, std::set<std::strin
   }
 }
 
+}  // namespace
+
 std::set<std::string> excessive_counts(const cib::Document& cib) {
   std::set<std::string> found;
   for (const char* name : {"resources", "rsc_defaults"}) {
@@ -57,8 +59,6 @@ std::set<std::string> excessive_counts(const cib::Document& cib) {
   }
   return found;
 }
-
-}  // namespace
 
 Status check_instance_limits(const cib::Document& before, const cib::Document& after) {
   const std::set<std::string> known = excessive_counts(before);

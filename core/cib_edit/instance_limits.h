@@ -2,6 +2,9 @@
 // The limit on the number of instances that a clone or bundle may request.
 #pragma once
 
+#include <set>
+#include <string>
+
 #include "core/cib/document.h"
 
 namespace mainstay::cib_edit {
@@ -10,6 +13,9 @@ namespace mainstay::cib_edit {
 inline constexpr int kMaxInstanceCount = 10'000;
 /// Each replica of a bundle is a node and several resources.
 inline constexpr int kMaxReplicaCount = 256;
+
+/// "NAME=VALUE of 'ID': the limit is N" for each count that is over its limit.
+std::set<std::string> excessive_counts(const cib::Document& cib);
 
 /// Checks clone-max, clone-node-max, promoted-max, replicas and similar counts in `after`. Counts
 /// that `before` already has are accepted, so that such a configuration stays editable.

@@ -14,29 +14,6 @@
 namespace mainstay::cib_edit {
 namespace {
 
-/// The parameter that holds the address which an agent brings up; null: it brings up none.
-const char* address_parameter(const model::AgentName& agent) {
-  if (agent.standard != "ocf" || agent.provider != "heartbeat") {
-    return nullptr;
-  }
-  return agent.type == "IPaddr2" || agent.type == "IPaddr" ? "ip"
-         : agent.type == "IPv6addr"                        ? "ipv6addr"
-                                                           : nullptr;
-}
-
-/// One spelling for each address; "" for what is none. Older agents take a prefix behind it.
-std::string canonical(const std::string& text) {
-  const std::string address = text.substr(0, text.find('/'));
-  for (const int family : {AF_INET, AF_INET6}) {
-    std::array<unsigned char, sizeof(in6_addr)> bytes{};
-    std::array<char, INET6_ADDRSTRLEN> spelt{};
-    if (::inet_pton(family, address.c_str(), bytes.data()) == 1) {
-      return ::inet_ntop(family, bytes.data(), spelt.data(), spelt.size());
-    }
-  }
-  return {};
-}
-
 /// Rules may give a resource another address on each node.
 std::set<std::string> addresses_of(const model::Resource& resource, std::size_t nodes) {
   std::set<std::string> found;
@@ -47,7 +24,7 @@ std::set<std::string> addresses_of(const model::Resource& resource, std::size_t 
   for (int node = nodes == 0 ? -1 : 0; node < static_cast<int>(nodes); ++node) {
     const model::Values& parameters = resource.parameters.on(node);
     if (const auto value = parameters.find(name); value != parameters.end()) {
-      found.insert(canonical(value->second));
+      found.insert(canonical_address(value->second));
     }
   }
   found.erase("");
@@ -55,6 +32,27 @@ std::set<std::string> addresses_of(const model::Resource& resource, std::size_t 
 }
 
 }  // namespace
+
+const char* address_parameter(const model::AgentName& agent) {
+  if (agent.standard != "ocf" || agent.provider != "heartbeat") {
+    return nullptr;
+  }
+  return agent.type == "IPaddr2" || agent.type == "IPaddr" ? "ip"
+         : agent.type == "IPv6addr"                        ? "ipv6addr"
+                                                           : nullptr;
+}
+
+std::string canonical_address(const std::string& text) {
+  const std::string address = text.substr(0, text.find('/'));
+  for (const int family : {AF_INET, AF_INET6}) {
+    std::array<unsigned char, sizeof(in6_addr)> bytes{};
+    std::array<char, INET6_ADDRSTRLEN> spelt{};
+    if (::inet_pton(family, address.c_str(), bytes.data()) == 1) {
+      return ::inet_ntop(family, bytes.data(), spelt.data(), spelt.size());
+    }
+  }
+  return {};
+}
 
 Strings shared_addresses(const model::ClusterState& state) {
   std::map<std::string, Strings> holders;
@@ -71,7 +69,7 @@ Strings shared_addresses(const model::ClusterState& state) {
     if (resources.size() > 1) {
       sentences.push_back(formatted(
           "Resources {} have the same IP address {}, which could be active on two nodes at the "
-          "same time. Give each resource its own address, or delete or disable one of them",
+          "same time. Give each resource its own address, or delete one of them",
           quoted_list(resources), address));
     }
   }

@@ -29,6 +29,8 @@
 #include "core/client/acting_user.h"
 #include "core/client/cib_file.h"
 #include "core/client/invocation.h"
+#include "core/client/node_hazards.h"
+#include "core/client/output.h"
 #include "core/client/progress_line.h"
 #include "core/forecast/services.h"
 #include "core/ipc/audited_command.h"
@@ -88,6 +90,18 @@ Status with_same_author(cib::Document& file, Change change) {
 std::string edited_text(const std::string& file, const cib::Document& before,
                         const cib::Document& after) {
   return after.text() + cib_edit::lineage_comment(read_cib_text(file).value_or(""), before, after);
+}
+
+/// Every change of a configuration passes through here.
+Status vetted(const cib::Document& before, const cib::Document& after, bool is_file,
+              const std::function<Status()>& make_change) {
+  if (Status within_limits = cib_edit::check_instance_limits(before, after); !within_limits) {
+    return within_limits;
+  }
+  const Strings hazards = new_hazards(before, after, is_file);
+  Status changed = make_change();
+  std::ranges::for_each(changed ? hazards : Strings(), print_warning);
+  return changed;
 }
 
 }  // namespace
@@ -226,9 +240,14 @@ Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
   if (edits.empty()) {
     return record_done(once);
   }
-  if (Status within_limits = cib_edit::check_instance_limits(read.cib, edits); !within_limits) {
-    return within_limits;
-  }
+  // If the edits cannot be applied, the copy stays as it is, and sending them reports the error.
+  cib::Document after = read.cib;
+  static_cast<void>(after.apply(edits, {}, WallTime{}));
+  return vetted(read.cib, after, is_file(), [&] { return send_edits(read, edits, once); });
+}
+
+Status CibAccess::send_edits(const Snapshot& read, const cib::Change& edits,
+                             const std::string& once) const {
   if (Status allowed = check_acls([&](const cib::Document& cib, const cib::User& user) {
         return cib::may_apply(cib, edits, user);
       });
@@ -286,9 +305,7 @@ Status CibAccess::replace(const std::string& xml) const {
     return allowed;
   }
   // The file may be new or damaged.
-  const Status within_limits =
-      cib_edit::check_instance_limits(read ? read->cib : cib::Document(), *replacement);
-  return within_limits ? write(xml) : within_limits;
+  return vetted(read ? read->cib : cib::Document(), *replacement, true, [&] { return write(xml); });
 }
 
 Status CibAccess::check_replacement_acls(const std::string& xml) const {
@@ -303,8 +320,9 @@ Status CibAccess::replace_with(const Snapshot& read, const cib::Document& replac
   if (Status allowed = check_replacement_acls(xml); !allowed) {
     return allowed;
   }
-  const Status within_limits = cib_edit::check_instance_limits(read.cib, replacement);
-  return within_limits ? send_request(ipc::ReplaceCib{xml, origin()}) : within_limits;
+  return vetted(read.cib, replacement, false, [&] {
+    return send_request(ipc::ReplaceCib{xml, origin()});
+  });
 }
 
 Status CibAccess::overwrite(cib::Document replacement) const {

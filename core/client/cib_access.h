@@ -90,6 +90,7 @@ class CibAccess {
   Status retry_if_overtaken(const Snapshot& read,
                             const std::function<Status(const Snapshot&)>& attempt) const;
   Status apply(const Snapshot& read, const cib::Change& edits, const std::string& once) const;
+  Status send_edits(const Snapshot& read, const cib::Change& edits, const std::string& once) const;
   Status replace_with(const Snapshot& read, const cib::Document& replacement) const;
   Status apply_patch(const Snapshot& read, cib::Document result) const;
   Status raise_version(const cib::Version& target) const;

@@ -23,6 +23,7 @@
 #include "core/cib_edit/settings.h"
 #include "core/client/cib_file.h"
 #include "core/client/invocation.h"
+#include "core/client/node_hazards.h"
 #include "core/client/temporary_directory.h"
 #include "core/commands/groups.h"
 #include "core/hosts/cluster_hosts.h"
@@ -309,6 +310,9 @@ int verify(const Invocation& invocation) {
     // These concern this host and not the configuration, so they do not change the exit code.
     for (const std::string& warning : unit_activation_warnings(snapshot->cib)) {
       report::add_advice(verdict, "systemd", warning);
+    }
+    for (const std::string& hazard : node_hazards(snapshot->cib)) {
+      report::add_hazard(verdict, hazard);
     }
     Strings notices;
     (void)corosync_conf::ConfSection::parse(corosync_conf_here().value_or(""), &notices);

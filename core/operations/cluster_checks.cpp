@@ -301,13 +301,20 @@ Findings check_resources(const forecast::Situation& cluster, const std::string& 
   return findings;
 }
 
+Finding hazard_finding(const std::string& hazard) {
+  return finding_from(Check::configuration, Severity::notice, hazard, "Correct the configuration");
+}
+
 Findings check_configuration(const forecast::Situation& cluster) {
   Findings findings = check_fencing_setup(cluster);
   for (const std::string& line : report::verify_cib(cluster.cib, "cib", cluster.now).lines) {
     const std::size_t text = line.find(": ");
     const bool is_error = line.find("\terror: ") != std::string::npos;
     // check_fencing_setup() has reported the lines about fencing.
-    if (!line.starts_with("(fencing)") && !(is_error && line.starts_with("(unpack_resources)"))) {
+    if (line.starts_with("(hazard)")) {
+      findings.push_back(hazard_finding(line.substr(text + 2)));
+    } else if (!line.starts_with("(fencing)") &&
+               !(is_error && line.starts_with("(unpack_resources)"))) {
       const Severity otherwise =
           line.find("\tnotice: ") != std::string::npos ? Severity::notice : Severity::warning;
       findings.push_back({Check::configuration, is_error ? Severity::error : otherwise, "",

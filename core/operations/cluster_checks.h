@@ -34,6 +34,9 @@ Inspections inspections_for(const cib::Document& cib, const model::ClusterState&
 Findings check_resources(const forecast::Situation& cluster, const std::string& node,
                          const ResourceFacts& facts);
 
+/// A notice from a sentence of cib_edit::hazards() or ResourceFacts::hazards.
+Finding hazard_finding(const std::string& hazard);
+
 /// The errors of `verify`, and mistakes in the configuration of fencing.
 Findings check_configuration(const forecast::Situation& cluster);
 

@@ -90,6 +90,7 @@ struct ResourceFacts {
   std::vector<UnitFact> units = {};
   std::vector<DeviceFact> devices = {};
   Strings untested_scripts = {};  ///< a sentence for each script that its plugin does not know
+  Strings hazards = {};           ///< sentences with remedies; several nodes may send the same
 };
 
 /// For the questions and the three kinds of facts. Errors: Errc::invalid_input.

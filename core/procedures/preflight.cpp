@@ -2,6 +2,7 @@
 #include "core/procedures/preflight.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include <pugixml.hpp>
@@ -264,9 +265,14 @@ Status check_cluster(CheckReport& report, const Snapshot& at, const Strings& nod
   warn_if_partial(at);
   const forecast::Situation cluster = situation_of(at, *state);
   report.add(operations::check_configuration(cluster));
+  std::set<std::string> hazards;
   for (const auto& [node, facts] :
        query_nodes<operations::ResourceFacts>(report, nodes, "resources", "{}", way)) {
     report.add(operations::check_resources(cluster, node, facts));
+    hazards.insert(facts.hazards.begin(), facts.hazards.end());
+  }
+  for (const std::string& hazard : hazards) {
+    report.add({operations::hazard_finding(hazard)});
   }
   if (std::ranges::none_of(state->nodes, &model::NodeState::online)) {
     report.skipped[Check::failover] = "The cluster is not running on this node";

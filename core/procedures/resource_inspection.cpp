@@ -14,6 +14,7 @@
 #include "core/base/saved_state.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/client/cib_file.h"
+#include "core/client/node_hazards.h"
 #include "core/hosts/backup.h"
 #include "core/hosts/cluster_hosts.h"
 #include "core/model/operation_codes.h"
@@ -206,6 +207,7 @@ ResourceFacts inspect_resources(const Invocation& invocation) {
   const Inspections wanted = own_inspections(*at);
   ResourceFacts facts{.has_configuration = true};
   inspect_units(facts, wanted);
+  facts.hazards = node_hazards(at->cib);
   facts.untested_scripts = invocation.agents().untested_scripts(agent_names(wanted));
   const auto begin = std::chrono::steady_clock::now();
   const auto elapsed = [begin] {

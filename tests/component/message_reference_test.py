@@ -85,6 +85,8 @@ WARNING_SOURCES = {
     "cib/validate_values.cpp": (),
     "cib/value_kind.cpp": ("complaint_about",),
     "cib_edit/shared_addresses.cpp": (),
+    "cib_edit/hazards.cpp": (),
+    "client/node_hazards.cpp": ("node_hazards", "adopted_addresses"),
     "scheduler/act/contradictions.cpp": ("text",),
     "scheduler/read/bundles.cpp": ("fault_of_bundle",),
     "fencing/watchdog_record.cpp": ("watchdog_obstacle",),

@@ -108,6 +108,9 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
   add_new(state->options.have_watchdog ? findings.obstacles : findings.differences,
           forecast::unfenceable_nodes(cib, *state));
   for (const std::string& line : verify_cib(cib, "cib", now).lines) {
+    if (line.starts_with("(hazard)")) {
+      continue;  // It is the same with Pacemaker.
+    }
     for (const std::string_view severity : {"\terror: ", "\tnotice: "}) {
       if (const std::size_t at = line.find(severity); at != std::string::npos) {
         add_new(findings.differences, {line.substr(at + severity.size())});

@@ -11,6 +11,7 @@
 #include "core/base/format.h"
 #include "core/cib/node_names.h"
 #include "core/cib/validate.h"
+#include "core/cib_edit/hazards.h"
 #include "core/cib_edit/shared_addresses.h"
 #include "core/forecast/fencing_faults.h"
 #include "core/scheduler/act/contradictions.h"
@@ -95,6 +96,10 @@ void add_advice(Verdict& verdict, const char* topic, const std::string& text) {
   verdict.warnings = had_warnings;
 }
 
+void add_hazard(Verdict& verdict, const std::string& text) {
+  verdict.lines.push_back("(hazard) \tnotice: " + text);
+}
+
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
                    const std::vector<model::Member>& hosts) {
   return verify_state(cib, source, scheduler::read_cluster_state(cib.root(), now), hosts);
@@ -135,6 +140,9 @@ Verdict verify_state(const cib::Document& cib, const std::string& source,
   }
   for (const std::string& sentence : cib_edit::shared_addresses(*state)) {
     add(verdict, "unpack_resources", "warning", sentence);
+  }
+  for (const std::string& hazard : cib_edit::hazards(cib)) {
+    add_hazard(verdict, hazard);
   }
   return verdict;
 }

@@ -20,6 +20,9 @@ void add_warning(Verdict& verdict, const char* topic, const std::string& text);
 /// A warning about a valid configuration. It does not change the exit code.
 void add_advice(Verdict& verdict, const char* topic, const std::string& text);
 
+/// For a valid setting that is likely to do harm. It does not change the exit code.
+void add_hazard(Verdict& verdict, const std::string& text);
+
 /// `source` names the text in errors with a line number. `hosts`: of the cluster that will use it,
 /// if there is one.
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,

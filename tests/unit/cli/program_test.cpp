@@ -82,6 +82,36 @@ TEST_F(Program, AcceptsAGuestThatHasNoNodeEntry) {
   EXPECT_THAT(output.text, testing::Not(testing::HasSubstr("remote")));
 }
 
+TEST_F(Program, WarnsOfAHazardOnceAndKeepsTheExitCodes) {
+  ASSERT_EQ(run({"property", "set", "stonith-enabled=false"}), kDone);
+  output.report.warnings.clear();
+  EXPECT_EQ(run({"resource", "op", "defaults", "update", "timeout=30ms"}), kDone);
+  EXPECT_THAT(output.report.warnings, testing::Contains(testing::HasSubstr("less than a second")));
+  output.report.warnings.clear();
+  EXPECT_EQ(run({"node", "standby", "node2"}), kDone);
+  EXPECT_THAT(output.report.warnings, testing::IsEmpty());
+  EXPECT_EQ(run({"verify"}), kDone);
+  EXPECT_THAT(output.report.messages, testing::Contains(testing::HasSubstr("notice: op_defaults")));
+}
+
+TEST_F(Program, AcceptsAnOperationThatTheClusterNeverRuns) {
+  use_running_cluster();
+  for (const char* line :
+       {"resource op add Web restart timeout=120s", "resource update Web op sync timeout=9s"}) {
+    output.report.warnings.clear();
+    EXPECT_EQ(run(cib_edit::args(line)), kDone) << line;
+    EXPECT_THAT(output.report.warnings, testing::Not(testing::IsEmpty())) << line;
+  }
+  EXPECT_EQ(run({"resource", "op", "add", "Web", "strat", "timeout=9s"}), kFailed);
+}
+
+TEST_F(Program, ACriticalHealthIsNoUsageError) {
+  ASSERT_EQ(run({"resource", "create", "A", "ocf:heartbeat:Dummy", "--force"}), kDone);
+  output.report.messages.clear();
+  EXPECT_EQ(run({"status", "--check"}), 2);
+  EXPECT_THAT(output.report.messages, testing::IsEmpty());
+}
+
 TEST_F(Program, ReportsAnErrorWithItsCode) {
   EXPECT_EQ(run({"stonith", "delete", "none"}), kFailed);
   ASSERT_TRUE(output.report.error);

@@ -63,7 +63,10 @@ TEST(Verify, AcceptsACloneMaxAboveTheNumberOfNodes) {
   };
   EXPECT_THAT(with({{"clone-max", "2000"}}), IsEmpty());
   EXPECT_THAT(with({{"clone-max", "20000"}, {"clone-node-max", "20000"}}),
-              ElementsAre(HasSubstr("only 10000 instances")));
+              ElementsAre(HasSubstr("only 10000 instances"), HasSubstr("clone-max=20000"),
+                          HasSubstr("clone-node-max=20000")));
+  EXPECT_THAT(with({{"clone-max", "10001"}}),
+              ElementsAre(HasSubstr("notice: a count is too high")));
 }
 
 TEST(Verify, NamesTheConstraintThatIsIgnored) {
@@ -128,8 +131,9 @@ TEST(Verify, NamesResourcesThatHaveOneAddress) {
   const test::Element spare = address("spare", "10.0.0.1");
   const test::NvPairs stopped = {{"target-role", "Stopped"}};
   EXPECT_THAT(complaints_about({test::clone("all", one)}), IsEmpty());
-  EXPECT_THAT(complaints_about({one, spare.meta(stopped)}), IsEmpty());
-  EXPECT_THAT(complaints_about({one, test::group("g", {spare}).meta(stopped)}), IsEmpty());
+  const auto is_notice = ElementsAre(HasSubstr("notice: resources 'one', 'spare' manage the same"));
+  EXPECT_THAT(complaints_about({one, spare.meta(stopped)}), is_notice);
+  EXPECT_THAT(complaints_about({one, test::group("g", {spare}).meta(stopped)}), is_notice);
 }
 
 TEST(Verify, TakesAWatchdogForFencing) {

@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/hazards.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string_view>
+#include <vector>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/duration.h"
+#include "core/cib/query.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/create_resource.h"
+#include "core/cib_edit/instance_limits.h"
+#include "core/cib_edit/remote_nodes.h"
+#include "core/cib_edit/shared_addresses.h"
+
+namespace mainstay::cib_edit {
+namespace {
+
+/// A primitive with its template, which may be null.
+struct Definition {
+  pugi::xml_node element;
+  pugi::xml_node base;
+  model::AgentName agent;
+
+  std::string value(const char* set, const std::string& name) const {
+    const std::string own = nvpair_value(element, set, name);
+    return own.empty() ? nvpair_value(base, set, name) : own;
+  }
+  std::string parameter(const std::string& name) const {
+    return value("instance_attributes", name);
+  }
+  bool is_disabled() const {
+    const auto stops = [](const pugi::xml_node& owner) {
+      return lower_case(nvpair_value(owner, "meta_attributes", "target-role")) == "stopped";
+    };
+    return stops(element) || stops(base) || stops(element.parent()) || stops(outermost(element));
+  }
+  bool is_script(std::string_view type) const {
+    return agent.standard == "ocf" && agent.type == type;
+  }
+};
+
+/// Leaves out the primitives of bundles, which have the units and files of their containers.
+std::vector<Definition> definitions_of(const cib::Document& cib) {
+  const pugi::xml_node resources = section(cib, "resources");
+  std::map<std::string, pugi::xml_node> templates;
+  for (const pugi::xml_node each : resources.children("template")) {
+    templates[id_of(each)] = each;
+  }
+  std::vector<Definition> definitions;
+  for (const pugi::xml_node element : primitives_of(resources)) {
+    if (element.parent().name() != std::string_view("bundle")) {
+      const pugi::xml_node base = templates[element.attribute("template").value()];
+      definitions.push_back({element, base, agent_of(base ? base : element)});
+    }
+  }
+  return definitions;
+}
+
+std::string address_of(const Definition& resource) {
+  const char* const name = address_parameter(resource.agent);
+  return name == nullptr ? "" : canonical_address(resource.parameter(name));
+}
+
+/// Without ".service". Empty if the resource is no unit.
+std::string unit_of(const Definition& resource) {
+  constexpr std::string_view kSuffix = ".service";
+  const std::string& type = resource.agent.type;
+  return !cib::is_one_of(resource.agent.standard, {"systemd", "service", "lsb"}) ? ""
+         : type.ends_with(kSuffix) ? type.substr(0, type.size() - kSuffix.size())
+                                   : type;
+}
+
+std::string without_final_slash(std::string path) {
+  while (path.size() > 1 && path.ends_with('/')) {
+    path.pop_back();
+  }
+  return path;
+}
+
+/// The thing by which the agent recognizes its service, such as "unit apache2". Empty if unknown.
+std::string managed_object(const Definition& resource) {
+  static constexpr auto kIdentities =
+      std::to_array<std::pair<const char*, const char*>>({{"Filesystem", "directory"},
+                                                          {"VirtualDomain", "config"},
+                                                          {"apache", "configfile"},
+                                                          {"drbd", "drbd_resource"},
+                                                          {"mariadb", "pid"},
+                                                          {"mysql", "pid"},
+                                                          {"nginx", "configfile"},
+                                                          {"pgsql", "pgdata"},
+                                                          {"pgsqlms", "pgdata"},
+                                                          {"redis", "config"},
+                                                          {"symlink", "link"}});
+  if (const std::string unit = unit_of(resource); !unit.empty()) {
+    return "unit " + unit;
+  }
+  if (const std::string address = address_of(resource); !address.empty()) {
+    return "address " + address;
+  }
+  for (const auto& [type, name] : kIdentities) {
+    if (resource.is_script(type)) {
+      const std::string value = without_final_slash(resource.parameter(name));
+      return formatted("{} ({} {})", type, name, value.empty() ? "not set" : value);
+    }
+  }
+  return {};
+}
+
+/// The probe of each finds the other's service, so the cluster stops it where it must not run.
+void find_shared_objects(Strings& found, const std::vector<Definition>& resources) {
+  std::map<std::string, Strings> managers;
+  std::set<std::string> unreported;  // shared_addresses() has those of enabled resources.
+  for (const Definition& resource : resources) {
+    if (const std::string object = managed_object(resource); !object.empty()) {
+      managers[object].push_back(id_of(resource.element));
+      if (address_parameter(resource.agent) == nullptr || resource.is_disabled()) {
+        unreported.insert(object);
+      }
+    }
+  }
+  for (const auto& [object, ids] : managers) {
+    if (ids.size() > 1 && unreported.contains(object)) {
+      found.push_back(formatted(
+          "resources {} manage the same {}. The cluster stops the service of one for the other, "
+          "even if that is disabled. Keep only one of them",
+          quoted_list(ids), object));
+    }
+  }
+}
+
+/// The node cannot stay in the cluster without these.
+bool is_vital(const Definition& resource) {
+  return cib::is_one_of(unit_of(resource),
+                        {"corosync", "corosync-qdevice", "mainstayd", "pacemaker", "sbd", "dbus",
+                         "network", "networking", "NetworkManager", "systemd-networkd"}) ||
+         (resource.is_script("Filesystem") &&
+          cib::is_one_of(
+              without_final_slash(resource.parameter("directory")),
+              {"/", "/dev", "/etc", "/proc", "/run", "/sys", "/usr", "/var", "/var/lib"}));
+}
+
+/// The script sets the role and the durability of a replicated server once, after its own start.
+bool has_supervisor(const Definition& resource) {
+  const pugi::xml_node clone = outermost(resource.element);
+  const bool is_promotable =
+      clone.name() == std::string_view("master") ||
+      cib::parse_boolean(nvpair_value(clone, "meta_attributes", "promotable")).value_or(false);
+  const std::string binary = resource.parameter("binary");
+  return is_promotable &&
+         (binary.empty() || binary.ends_with("safe") || binary.ends_with("safe_mysqld"));
+}
+
+void find_resource_hazards(Strings& found, const Definition& resource) {
+  if (is_vital(resource)) {
+    found.push_back(
+        formatted("resource '{}' manages the {}, which the cluster itself requires. A node on "
+                  "which the resource stops can be fenced. Leave it to the operating system",
+                  id_of(resource.element), managed_object(resource)));
+  }
+  if ((resource.is_script("mariadb") || resource.is_script("mysql")) && has_supervisor(resource)) {
+    found.push_back(
+        formatted("resource '{0}' starts its server with mysqld_safe, which restarts a crashed "
+                  "server without the agent's replication settings. A failover can then lose "
+                  "committed transactions. Give the path of the server itself, as in: mainstay "
+                  "resource update {0} binary=/usr/sbin/mariadbd",
+                  id_of(resource.element)));
+  }
+}
+
+void check_timeout(Strings& found, const std::string& owner, std::string_view name,
+                   const std::string& value) {
+  const Duration timeout = cib::parse_duration(value).value_or(Duration{0});
+  if (timeout > Duration{0} && timeout < std::chrono::seconds(1)) {
+    found.push_back(
+        formatted("{} has {}={}, which is less than a second, so a healthy action can time out. "
+                  "Give the timeout in seconds, such as 30s",
+                  owner, name, value));
+  }
+}
+
+void find_short_timeouts(Strings& found, const cib::Document& cib,
+                         const std::vector<Definition>& resources) {
+  for (const Definition& resource : resources) {
+    for (const pugi::xml_node holder : {resource.element, resource.base}) {
+      for (const pugi::xml_node operation : holder.child("operations").children("op")) {
+        check_timeout(found, formatted("operation '{}'", id_of(operation)), "timeout",
+                      operation.attribute("timeout").value());
+      }
+    }
+    if (resource.agent.standard == "stonith") {
+      for (const char* name : {"pcmk_reboot_timeout", "pcmk_off_timeout", "pcmk_on_timeout"}) {
+        check_timeout(found, formatted("fence device '{}'", id_of(resource.element)), name,
+                      resource.parameter(name));
+      }
+    }
+  }
+  for (const pugi::xml_node set : section(cib, "op_defaults").children("meta_attributes")) {
+    check_timeout(found, "op_defaults", "timeout",
+                  set.find_child_by_attribute("name", "timeout").attribute("value").value());
+  }
+  check_timeout(found, "crm_config", "stonith-timeout",
+                cib::cluster_option(cib, "fencing-timeout"));
+}
+
+/// A node that has lost quorum keeps its resources, and fences the others.
+void check_quorum_policy(Strings& found, const cib::Document& cib,
+                         const std::vector<Definition>& resources) {
+  if (lower_case(cib::cluster_option(cib, "no-quorum-policy")) != "ignore") {
+    return;
+  }
+  const auto unfences = [](const Definition& resource) {
+    return resource.value("meta_attributes", "provides") == "unfencing" ||
+           resource.parameter("provides") == "unfencing";
+  };
+  const bool powers_off =
+      cib::parse_boolean(cib::cluster_option(cib, "fencing-enabled")).value_or(true) &&
+      cib::is_one_of(cib::cluster_option(cib, "fencing-action"), {"off", "poweroff"});
+  if (std::ranges::any_of(resources, unfences) ||
+      (cluster_node_names(cib).size() > 2 && !powers_off)) {
+    found.emplace_back(
+        "no-quorum-policy=ignore can make a resource active on two nodes (split brain) in a "
+        "cluster with fabric fencing or with more than two nodes. Remove it with: mainstay "
+        "property unset no-quorum-policy");
+  }
+}
+
+void find_fence_addresses(Strings& found, const std::vector<Definition>& resources) {
+  std::map<std::string, std::string> devices;
+  for (const Definition& resource : resources) {
+    if (resource.agent.standard == "stonith") {
+      for (const char* name : {"ip", "ipaddr"}) {
+        devices[canonical_address(resource.parameter(name))] = id_of(resource.element);
+      }
+    }
+  }
+  devices.erase("");
+  for (const Definition& resource : resources) {
+    if (const auto device = devices.find(address_of(resource)); device != devices.end()) {
+      found.push_back(formatted(
+          "resource '{}' has {}, the address of fence device '{}', so fencing can fail. Give the "
+          "resource an unused address",
+          id_of(resource.element), device->first, device->second));
+    }
+  }
+}
+
+}  // namespace
+
+Strings hazards(const cib::Document& cib) {
+  const std::vector<Definition> resources = definitions_of(cib);
+  Strings found;
+  find_shared_objects(found, resources);
+  for (const Definition& resource : resources) {
+    find_resource_hazards(found, resource);
+  }
+  find_fence_addresses(found, resources);
+  find_short_timeouts(found, cib, resources);
+  check_quorum_policy(found, cib, resources);
+  for (const std::string& count : excessive_counts(cib)) {
+    found.push_back(formatted(
+        "a count is too high, so commands refuse to set or push it: {}. Use a smaller value",
+        count));
+  }
+  return found;
+}
+
+std::set<NodeDependency> virtual_addresses(const cib::Document& cib) {
+  std::set<NodeDependency> addresses;
+  for (const Definition& resource : definitions_of(cib)) {
+    if (const std::string address = address_of(resource); !address.empty()) {
+      addresses.insert({id_of(resource.element), address, resource.is_disabled()});
+    }
+  }
+  return addresses;
+}
+
+std::set<NodeDependency> alert_agents(const cib::Document& cib) {
+  std::set<NodeDependency> paths;
+  for (const pugi::xml_node alert : section(cib, "alerts").children("alert")) {
+    paths.insert({id_of(alert), alert.attribute("path").value()});
+  }
+  return paths;
+}
+
+}  // namespace mainstay::cib_edit

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/hazards.h"
+
+#include <gmock/gmock.h>
+
+#include "tests/support/cib_builder.h"
+
+namespace mainstay::cib_edit {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+Strings hazards_of(const test::Elements& resources) {
+  return hazards(test::Cib{.resources = resources}.document());
+}
+
+test::Element address_resource(const std::string& id, const std::string& ip) {
+  return test::primitive(id, "ocf:heartbeat:IPaddr2").params({{"ip", ip}});
+}
+
+test::Element mount_resource(const std::string& id, const std::string& directory) {
+  return test::primitive(id, "ocf:heartbeat:Filesystem").params({{"directory", directory}});
+}
+
+TEST(Hazards, TwoResourcesManageOneObject) {
+  const test::NvPairs disabled = {{"target-role", "Stopped"}};
+  const test::Element web = test::primitive("A", "systemd:apache2");
+  for (const test::Elements& pair : std::vector<test::Elements>{
+           {web, test::primitive("B", "service:apache2.service").meta(disabled)},
+           {web,
+            test::Element("template", {{"id", "T"}, {"class", "systemd"}, {"type", "apache2"}}),
+            test::Element("primitive", {{"id", "B"}, {"template", "T"}})},
+           {address_resource("A", "fd00::1"), address_resource("B", "FD00:0::1").meta(disabled)},
+           {mount_resource("A", "/srv"), test::group("G", {mount_resource("B", "/srv/")})},
+           {test::primitive("A", "ocf:heartbeat:pgsql"),
+            test::primitive("B", "ocf:heartbeat:pgsql")}}) {
+    EXPECT_THAT(hazards_of(pair), ElementsAre(HasSubstr("'A', 'B' manage the same")));
+  }
+  EXPECT_THAT(hazards_of({web, test::primitive("B", "systemd:apache2.socket"), test::primitive("C"),
+                          test::primitive("D"), mount_resource("E", "/srv"),
+                          mount_resource("F", "/srv/data")}),
+              IsEmpty());
+}
+
+TEST(Hazards, AResourceThatTheClusterRequires) {
+  EXPECT_THAT(hazards_of({test::primitive("A", "systemd:corosync"), mount_resource("B", "/var/")}),
+              ElementsAre(HasSubstr("unit corosync"), HasSubstr("/var")));
+  EXPECT_THAT(
+      hazards_of({address_resource("A", "10.0.0.1"),
+                  test::primitive("F", "stonith:fence_ipmilan").params({{"ip", "10.0.0.1"}})}),
+      ElementsAre(HasSubstr("the address of fence device 'F'")));
+}
+
+TEST(Hazards, AReplicatedDatabaseBelowItsSupervisor) {
+  const auto promotable = [](const test::Element& primitive) {
+    return test::clone("C", primitive).meta({{"promotable", "true"}});
+  };
+  const test::Element mariadb = test::primitive("db", "ocf:heartbeat:mariadb");
+  for (const test::Element& database :
+       {mariadb, mariadb.params({{"binary", "/usr/bin/mariadbd-safe"}}),
+        test::primitive("db", "ocf:heartbeat:mysql")}) {
+    EXPECT_THAT(hazards_of({promotable(database)}), ElementsAre(HasSubstr("mysqld_safe")));
+  }
+  EXPECT_THAT(hazards_of({promotable(mariadb.params({{"binary", "/usr/sbin/mariadbd"}}))}),
+              IsEmpty());
+  EXPECT_THAT(hazards_of({test::primitive("db", "ocf:heartbeat:mysql")}), IsEmpty());
+}
+
+TEST(Hazards, ATimeoutBelowASecond) {
+  EXPECT_THAT(hazards_of({test::primitive("A").op("stop", "0s", {{"timeout", "30ms"}})}),
+              ElementsAre(HasSubstr("timeout=30ms")));
+  EXPECT_THAT(hazards_of({test::primitive("A").op("monitor", "500ms", {{"timeout", "1"}})}),
+              IsEmpty());
+  const test::Element defaults("op_defaults", {},
+                               {test::nvset("meta_attributes", "o", {{"timeout", "60ms"}})});
+  EXPECT_THAT(hazards(test::Cib{.properties = {{"stonith-timeout", "90ms"}}, .sections = {defaults}}
+                          .document()),
+              ElementsAre(HasSubstr("timeout=60ms"), HasSubstr("stonith-timeout=90ms")));
+}
+
+TEST(Hazards, ACountOverTheLimit) {
+  EXPECT_THAT(hazards_of({test::clone("C", test::primitive("A")).meta({{"clone-max", "10001"}})}),
+              ElementsAre(HasSubstr("clone-max=10001 of 'C'")));
+}
+
+TEST(Hazards, IgnoredQuorum) {
+  test::Cib cib{.properties = {{"no-quorum-policy", "ignore"}}, .nodes = test::nodes(2)};
+  EXPECT_THAT(hazards(cib.document()), IsEmpty());
+  cib.nodes = test::nodes(3);
+  EXPECT_THAT(hazards(cib.document()), ElementsAre(HasSubstr("split brain")));
+  cib.properties.push_back({"stonith-action", "off"});
+  EXPECT_THAT(hazards(cib.document()), IsEmpty());
+  cib.resources = {test::primitive("F", "stonith:fence_scsi").meta({{"provides", "unfencing"}})};
+  EXPECT_THAT(hazards(cib.document()), ElementsAre(HasSubstr("split brain")));
+}
+
+}  // namespace
+}  // namespace mainstay::cib_edit
