@@ -16,6 +16,7 @@
 #include "core/executor/host/exit_watch.h"
 #include "core/executor/host/leftovers.h"
 #include "core/executor/host/subreaper.h"
+#include "core/executor/host/successors.h"
 
 namespace mainstay::executor::host {
 namespace {
@@ -159,6 +160,7 @@ struct ScriptServices::Service {
   ServiceRecord record;
   SteadyClock::time_point started_at;
   int zombie_checks = 0;
+  Successors successors;
 
   std::mutex mutex;  ///< for the member below
   std::unique_ptr<ExitWatch> watch;
@@ -270,6 +272,7 @@ ScriptServices::Outcome ScriptServices::monitor(Service& service, const agent::A
   service.zombie_checks = 0;
   record = std::move(current);
   add_pid_file_roots(record);
+  service.successors.add_to(record);
   outcome.is_watched = !call.is_probe() && watch(service);
   return outcome;
 }
