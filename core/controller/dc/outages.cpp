@@ -50,22 +50,25 @@ std::optional<Duration> cost_of_move(const cib::Document& cib, const model::Tran
   return arrives && !loses ? std::optional(cost) : std::nullopt;
 }
 
+/// Where the resource runs during an outage; nullptr if it does not.
+const model::Setback::Site* impaired_site(const cib::Document& cib, const model::Setback& setback) {
+  const auto found = std::ranges::find_if(setback.sites, [&](const model::Setback::Site& site) {
+    return site.has_outage && !site.is_banned &&
+           cib::may_run_resource(cib, site.node, setback.resource);
+  });
+  return found == setback.sites.end() ? nullptr : &*found;
+}
+
 }  // namespace
 
 std::optional<TimePoint> Outages::review(Context& node, const model::Setback& setback,
                                          const Forecast& forecast, RunActions& checks) {
-  const auto is_active = [&](const Site& site) {
-    return cib::may_run_resource(node.cib(), site.node, setback.resource);
-  };
-  const auto holder = std::ranges::find_if(setback.sites, [&](const Site& site) {
-    return site.has_outage && !site.is_banned && is_active(site);
-  });
-  const bool has_holder = holder != setback.sites.end();
+  const Site* const holder = impaired_site(node.cib(), setback);
   std::optional<TimePoint> next;
   for (const Site& site : setback.sites) {
     const Key key{setback.resource, site.node};
-    if (is_active(site) ||
-        !(site.has_outage || site.is_banned || (has_holder && !site.is_excluded))) {
+    if (cib::may_run_resource(node.cib(), site.node, setback.resource) ||
+        !(site.has_outage || site.is_banned || (holder != nullptr && !site.is_excluded))) {
       checks_.erase(key);
       continue;
     }
@@ -86,7 +89,7 @@ std::optional<TimePoint> Outages::review(Context& node, const model::Setback& se
       next = std::min(next.value_or(*due), *due);
     }
   }
-  if (has_holder) {
+  if (holder != nullptr) {
     fail_over(node, setback, *holder, forecast);
   }
   return next;
@@ -162,7 +165,9 @@ bool Outages::end_if_over(Context& node, const model::Setback& setback, const Si
   const Duration hold_down = known == returns_.end() ? kHoldDown : known->second.hold_down;
   const Duration passing = passing_time(key);
   const bool is_needed = passing >= Duration{0} && lacks_node(node.cib(), setback);
-  if (!is_needed && passing < hold_down) {
+  // The hold-down protects only a service that works.
+  const bool works = !is_needed && impaired_site(node.cib(), setback) == nullptr;
+  if (passing < (works ? hold_down : Duration{0})) {
     return false;
   }
   cib::Change change = cib::failure_removal(node.cib(), site.node, setback.resource);

@@ -93,9 +93,13 @@ void Actions::record_outage(const OperationResult& result) {
   const std::string attribute = model::outage_attribute(action.resource);
   const bool works =
       is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted);
-  if (result.failure_kind != model::FailureKind::ordinary) {
+  // Only a recurring monitor can report that an impaired resource works again.
+  const bool is_followed = action.interval > Duration{0};
+  if (result.failure_kind == model::FailureKind::outage ||
+      (result.failure_kind == model::FailureKind::impaired && is_followed)) {
     cib::set_transient_attribute(document, action.node, attribute, outage_text(result));
-  } else if (works && cib::transient_attribute(document, action.node, attribute)) {
+  } else if (works && result.failure_kind == model::FailureKind::ordinary &&
+             cib::transient_attribute(document, action.node, attribute)) {
     cib::set_transient_attribute(document, action.node, attribute, std::nullopt);
     cib::clear_failures(document, action.node, action.resource, model::kNodeCheckTask,
                         std::nullopt);

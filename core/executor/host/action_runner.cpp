@@ -186,10 +186,16 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
   ActionLog output(call, std::move(secrets), agent::LogSeverity::info);
   const agent::LogSink log = output.sink();
   Description description;
-  if (call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {
+  const bool checks_node = call.meta.contains(agent::kNodeCheck);
+  if (checks_node ? call.standard == "ocf"
+                  : call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {
     description = description_of(ocf::script_path(installation_, call.provider, call.type), [&] {
       return ocf::describe_script(installation_, call.provider, call.type, kDescriptionTimeout);
     });
+  }
+  // A script answers an unknown action with any error, which would look like an outage.
+  if (checks_node && !(description && agent::has_action(*description, call.action))) {
+    return ended(id, agent::ActionResult::unimplemented());
   }
   if (description && call.action == "reload-agent" &&
       !agent::has_action(*description, call.action)) {
@@ -222,7 +228,7 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
     answer.ending = executor::Ending::timed_out;
   }
   answer.was_killed = outcome.was_killed;
-  if (description) {
+  if (description && !checks_node) {
     answer.kinds = parameter_kinds(*description);
   }
   return answer;
