@@ -18,6 +18,11 @@ inline constexpr std::array kSbdSettings = {"/etc/default/sbd", "/etc/sysconfig/
 /// A shell command that lists the installed packages.
 inline constexpr const char* kListPackages = "dpkg-query -W 2>/dev/null || rpm -qa | sort";
 
+/// A package manager holds a record lock on one of these files while it changes packages.
+inline constexpr std::array kPackageLocks = {"/var/lib/dpkg/lock-frontend", "/var/lib/dpkg/lock",
+                                             "/var/lib/rpm/.rpm.lock",
+                                             "/usr/lib/sysimage/rpm/.rpm.lock"};
+
 /// The names of routing tables and protocols. Newer versions of iproute2 install the second.
 inline constexpr std::array kRouteNameDirectories = {"/etc/iproute2", "/usr/share/iproute2"};
 

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/distributions.h"
 #include "core/base/unique_fd.h"
 #include "plugins/shared/systemd/sdbus_version.h"
 #include "plugins/shared/systemd/units.h"
@@ -38,15 +39,12 @@ constexpr std::chrono::seconds kPackagePollInterval{1};
 
 /// Package scripts keep a service stopped while they replace its files.
 bool is_installing_packages() {
-  return std::ranges::any_of(
-      std::array{"/var/lib/dpkg/lock-frontend", "/var/lib/dpkg/lock", "/var/lib/rpm/.rpm.lock",
-                 "/usr/lib/sysimage/rpm/.rpm.lock"},
-      [](const char* path) {
-        const UniqueFd file(::open(path, O_RDONLY | O_CLOEXEC));
-        struct flock lock {};
-        lock.l_type = F_RDLCK;
-        return file && ::fcntl(file.get(), F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-      });
+  return std::ranges::any_of(distributions::kPackageLocks, [](const char* path) {
+    const UniqueFd file(::open(path, O_RDONLY | O_CLOEXEC));
+    struct flock lock {};
+    lock.l_type = F_RDLCK;
+    return file && ::fcntl(file.get(), F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+  });
 }
 
 /// Has no other owner than the watches: the last one takes it along.
