@@ -88,16 +88,16 @@ ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power
   };
   const Clock::time_point begin = Clock::now();
   Clock::time_point next_request = begin;
-  std::optional<Clock::time_point> reached;
+  Clock::time_point confirmed = Clock::time_point::max();
   while (Clock::now() < deadline && refused_logins < kMaxRefusedLogins) {
     if (state == wanted) {
-      if (reached && Clock::now() - *reached >= kConfirmation) {
+      if (Clock::now() >= confirmed) {
         return ActionResult::ok();
       }
-      reached = reached.value_or(Clock::now());
+      confirmed = std::min(confirmed, Clock::now() + kConfirmation);
       pause(kConfirmation, deadline);
     } else if (Clock::now() >= next_request && state != Power::unknown) {
-      reached.reset();
+      confirmed = Clock::time_point::max();
       problem.clear();
       const Status accepted = device.request(wanted, deadline);
       if (!accepted) {
@@ -106,7 +106,7 @@ ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power
       next_request = Clock::now() + power_wait + (accepted ? kRepeatInterval : kMaxPollInterval);
       pause(accepted ? power_wait : std::max(power_wait, kMaxPollInterval), deadline);
     } else {
-      reached.reset();
+      confirmed = Clock::time_point::max();
       pause(state == Power::unknown ? kMaxPollInterval : poll_interval(Clock::now() - begin),
             deadline);
     }
