@@ -41,11 +41,11 @@ TEST(Concerns, CaresForItsAddressAlone) {
   EXPECT_FALSE(concerns(kInterest, address("fd00::10", true)));
 }
 
-TEST(Concerns, CaresForItsLinkWhenItGoesDownOrAway) {
+TEST(Concerns, CaresForItsLinkWhenItGoesDownOrAwayOrReturns) {
   EXPECT_TRUE(concerns(kInterest, link(2, IF_OPER_DOWN)));
   EXPECT_TRUE(concerns(kInterest, link(2, IF_OPER_LOWERLAYERDOWN)));
   EXPECT_TRUE(concerns(kInterest, link(2, IF_OPER_UP, true)));
-  EXPECT_FALSE(concerns(kInterest, link(2, IF_OPER_UP)));
+  EXPECT_TRUE(concerns(kInterest, link(2, IF_OPER_UP)));
   EXPECT_FALSE(concerns(kInterest, link(3, IF_OPER_DOWN)));
 }
 

@@ -235,7 +235,7 @@ TEST_F(Ipaddr2, JudgesConfigurationOnlyOnStartAndValidateAll) {
 TEST_F(Ipaddr2, WhatCannotHaveBeenStartedIsNotThereAndStopped) {
   for (const auto& bad : std::vector<std::map<std::string, std::string>>{
            {},
-           {{"ip", "192.168.56.10"}, {"iflabel", "webserver12"}},
+           {{"ip", "192.168.56.10"}, {"nic", "eth0"}, {"iflabel", "webserver12"}},
            {{"ip", "192.168.56.10"}, {"arp_interval", "0"}},
            {{"ip", "192.168.56.10"}, {"arp_count", "x"}},
            {{"ip", "192.168.56.10"}, {"preferred_lft", ""}},
@@ -266,7 +266,8 @@ TEST_F(Ipaddr2, LabelsUpToFifteenCharacters) {
   EXPECT_CODE(run("start", {{"ip", "192.168.56.10"}, {"iflabel", "webserver1"}}), success);
   EXPECT_EQ(added()->label, "eth0:webserver1");
   EXPECT_CODE(run("monitor", {{"ip", "192.168.56.10"}, {"nic", "eth0:other"}}), err_generic);
-  EXPECT_CODE(run("start", {{"ip", "192.168.56.10"}, {"iflabel", "webserver12"}}), err_configured);
+  // Another node may select an interface with a shorter name.
+  EXPECT_CODE(run("validate-all", {{"ip", "192.168.56.10"}, {"iflabel", "webserver12"}}), err_args);
 }
 
 TEST_F(Ipaddr2, TakesDottedMasksAndTheOldName) {
