@@ -28,6 +28,14 @@ TEST_F(Operator, CreatesShowsChangesAndDeletesAResource) {
   EXPECT_THAT(type("status"), Not(HasSubstr("D1")));
 }
 
+TEST_F(Operator, ACriticalHealthIsNoUsageError) {
+  type("node standby --all");
+  type("resource create D ocf:heartbeat:Dummy");
+  const auto answer = run("status --check");
+  EXPECT_EQ(answer.code, 2) << answer.text;
+  EXPECT_THAT(answer.text, testing::Not(testing::HasSubstr("Usage")));
+}
+
 TEST_F(Operator, ListsAnInitScriptAsAServiceToWhoAsksForServices) {
   const std::string scripts = type("resource list lsb:");
   ASSERT_THAT(scripts, HasSubstr("lsb:corosync\n"));

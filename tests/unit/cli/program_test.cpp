@@ -105,13 +105,6 @@ TEST_F(Program, AcceptsAnOperationThatTheClusterNeverRuns) {
   EXPECT_EQ(run({"resource", "op", "add", "Web", "strat", "timeout=9s"}), kFailed);
 }
 
-TEST_F(Program, ACriticalHealthIsNoUsageError) {
-  ASSERT_EQ(run({"resource", "create", "A", "ocf:heartbeat:Dummy", "--force"}), kDone);
-  output.report.messages.clear();
-  EXPECT_EQ(run({"status", "--check"}), 2);
-  EXPECT_THAT(output.report.messages, testing::IsEmpty());
-}
-
 TEST_F(Program, ReportsAnErrorWithItsCode) {
   EXPECT_EQ(run({"stonith", "delete", "none"}), kFailed);
   ASSERT_TRUE(output.report.error);
