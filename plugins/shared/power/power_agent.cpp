@@ -72,53 +72,65 @@ Result<std::string> resolve(const std::string& host, Clock::time_point deadline)
 }
 
 /// A fast device is detected at once, and a slow one gets no more queries than from the script.
-Clock::duration poll_interval(Clock::duration waited) {
+Clock::duration poll_interval(Power state, Clock::duration waited) {
   constexpr int kShare = 5;
-  return std::clamp<Clock::duration>(waited / kShare, kMinPollInterval, kMaxPollInterval);
+  return state == Power::unknown
+             ? kMaxPollInterval
+             : std::clamp<Clock::duration>(waited / kShare, kMinPollInterval, kMaxPollInterval);
 }
+
+/// The errors of a device during one action.
+class Errors {
+ public:
+  void add(const Error& error) {
+    last_ = ": " + error.context;
+    refused_logins_ += error.code == Errc::permission_denied ? 1 : 0;
+  }
+  bool are_final() const { return refused_logins_ >= kMaxRefusedLogins; }
+  ActionResult failure(Power wanted) const {
+    return ActionResult::failed(formatted("the fence device did not report power state '{}'{}{}",
+                                          wanted == Power::off ? "off" : "on",
+                                          are_final() ? "" : " before the timeout", last_));
+  }
+
+ private:
+  std::string last_;
+  int refused_logins_ = 0;
+};
 
 /// Requests the state until the device has reported it twice in a row.
 ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power_wait,
                    Clock::time_point deadline) {
-  std::string problem;
-  int refused_logins = 0;
-  const auto note = [&](const Error& error) {
-    problem = ": " + error.context;
-    refused_logins += error.code == Errc::permission_denied ? 1 : 0;
-  };
+  Errors errors;
   const Clock::time_point begin = Clock::now();
   Clock::time_point next_request = begin;
   std::optional<Clock::time_point> reached;
-  while (Clock::now() < deadline && refused_logins < kMaxRefusedLogins) {
+  while (Clock::now() < deadline && !errors.are_final()) {
     if (state == wanted) {
       if (reached && Clock::now() - *reached >= kConfirmation) {
         return ActionResult::ok();
       }
       reached = reached.value_or(Clock::now());
       pause(kConfirmation, deadline);
-    } else if (Clock::now() >= next_request && state != Power::unknown) {
+    } else if (Clock::now() < next_request || state == Power::unknown) {
       reached.reset();
-      problem.clear();
-      const Status accepted = device.request(wanted, deadline);
-      if (!accepted) {
-        note(accepted.error());
-      }
-      next_request = Clock::now() + power_wait + (accepted ? kRepeatInterval : kMaxPollInterval);
-      pause(accepted ? power_wait : std::max(power_wait, kMaxPollInterval), deadline);
+      pause(poll_interval(state, Clock::now() - begin), deadline);
+    } else if (const Status accepted = device.request(wanted, deadline); accepted) {
+      reached.reset();
+      next_request = Clock::now() + power_wait + kRepeatInterval;
+      pause(power_wait, deadline);
     } else {
       reached.reset();
-      pause(state == Power::unknown ? kMaxPollInterval : poll_interval(Clock::now() - begin),
-            deadline);
+      errors.add(accepted.error());
+      pause(power_wait + kMaxPollInterval, deadline);
     }
     const Result<Power> read = device.read(deadline);
     state = read ? *read : Power::unknown;
     if (!read && Clock::now() < deadline) {
-      note(read.error());
+      errors.add(read.error());
     }
   }
-  return ActionResult::failed(formatted(
-      "the fence device did not report power state '{}'{}{}", wanted == Power::off ? "off" : "on",
-      refused_logins < kMaxRefusedLogins ? " before the timeout" : "", problem));
+  return errors.failure(wanted);
 }
 
 }  // namespace
