@@ -15,6 +15,7 @@ mainstay_test(night_masking LABEL night TIMEOUT 900 SOURCES masking_test.cpp DEP
 mainstay_test(component_agents LABEL component TIMEOUT 400 COST 40
   SOURCES bad_plugin_test.cpp confinement_test.cpp fence_device_test.cpp init_script_test.cpp installed_agents_test.cpp native_agent_test.cpp shell_agent_test.cpp started_test.cpp watch_test.cpp
           agent_report_test.cpp health_check_test.cpp installed_script_test.cpp interrupted_action_test.cpp partial_plugin_test.cpp script_services_test.cpp
+          stop_repetition_test.cpp
   DEPENDS mainstay_executor mainstay_linux mainstay_fencing mainstay_agent_host)
 target_compile_definitions(component_agents PRIVATE TEST_SERVICES_ROOT="${CMAKE_CURRENT_SOURCE_DIR}/services"
   AGENT_HOST_PROGRAM="$<TARGET_FILE:mainstay-agent-host>" AGENT_PLUGIN_DIR="${MAINSTAY_AGENT_OUTPUT_DIRECTORY}"

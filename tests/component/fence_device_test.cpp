@@ -57,7 +57,7 @@ TEST_F(FenceDevice, ReadsItsSecretsWhereItRuns) {
   model::ActionRequest without = fencing::request_for(device, "node2", "off", Duration{20'000});
   without.call_id = 1'001;
   const auto outcome = perform(without);
-  EXPECT_EQ(outcome.exit_code, 6);
+  EXPECT_EQ(outcome.exit_code, 5);  // Another node may have the secret.
   EXPECT_THAT(outcome.exit_reason, testing::HasSubstr("does not have the secret password"));
 }
 

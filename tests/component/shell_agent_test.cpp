@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <sys/syscall.h>
 
+#include "core/agent/mainstay_agent_abi.h"
 #include "core/base/unique_fd.h"
 #include "tests/component/executor_fixture.h"
 
@@ -113,6 +114,14 @@ TEST_F(ShellAgent, BoundsOutputAndKeepsTheLastReason) {
   const model::ActionOutcome outcome = perform(scripted("f", "flood"));
   EXPECT_EQ(outcome.exit_code, 1);
   EXPECT_EQ(outcome.exit_reason, "flooded");
+}
+
+TEST_F(ShellAgent, RunsNoNodeCheckThatTheScriptDoesNotDeclare) {
+  model::ActionRequest check = scripted("c", "odd");
+  check.action = "validate-all";
+  EXPECT_EQ(perform(check).exit_code, 1);
+  check.meta[agent::kNodeCheck] = "true";
+  EXPECT_EQ(perform(check).exit_code, 3);
 }
 
 TEST_F(ShellAgent, MapsOddEndings) {

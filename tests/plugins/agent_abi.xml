@@ -211,7 +211,7 @@
               <var-decl name='script' type-id='type-id-18' visibility='default'/>
             </data-member>
           </class-decl>
-          <class-decl name='ActionOutput' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-40'>
+          <class-decl name='ActionOutput' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-40'>
             <data-member access='public' layout-offset-in-bits='0'>
               <var-decl name='size' type-id='type-id-13' visibility='default'/>
             </data-member>
@@ -223,6 +223,9 @@
             </data-member>
             <data-member access='public' layout-offset-in-bits='128'>
               <var-decl name='reason_capacity' type-id='type-id-14' visibility='default'/>
+            </data-member>
+            <data-member access='public' layout-offset-in-bits='192'>
+              <var-decl name='failure_kind' type-id='type-id-11' visibility='default'/>
             </data-member>
           </class-decl>
           <class-decl name='NameValue' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-31'>
