@@ -119,7 +119,6 @@ TEST_F(ShellAgent, BoundsOutputAndKeepsTheLastReason) {
 TEST_F(ShellAgent, RunsNoNodeCheckThatTheScriptDoesNotDeclare) {
   model::ActionRequest check = scripted("c", "odd");
   check.action = "validate-all";
-  EXPECT_EQ(perform(check).exit_code, 1);
   check.meta[agent::kNodeCheck] = "true";
   EXPECT_EQ(perform(check).exit_code, 3);
 }

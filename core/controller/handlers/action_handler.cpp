@@ -29,26 +29,29 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
     if (only_changes_status(action)) {
       parts_.sessions.align(action.node);
     }
-    if (!waits || (is_of_connection(action) && node_.supports(Feature::remote_nodes))) {
-      continue;
-    }
-    if (parts_.sessions.holds(action.node)) {
-      parts_.sessions.send(action.node, link::Run{action});
-    }
-    if (!is_check) {
-      if (parts_.migrations.take_overlooked(action)) {
-        node_.send_edit({cib::history_removal(node_.self().name, action.resource)});
-      }
-      parts_.migrations.note_action(action);
-    }
-    if (action.node == node_.self().name) {
-      parts_.local.run(action);
+    if (waits && !(is_of_connection(action) && node_.supports(Feature::remote_nodes))) {
+      dispatch(action, is_check);
     }
   }
   for (const DispatchedAction& action : message.actions) {
     if (only_changes_status(action)) {
       parts_.local.align_monitors_with_history(action.resource);  // It covers a clone's instances.
     }
+  }
+}
+
+void ActionHandler::dispatch(const DispatchedAction& action, bool is_check) {
+  if (parts_.sessions.holds(action.node)) {
+    parts_.sessions.send(action.node, link::Run{action});
+  }
+  if (!is_check) {
+    if (parts_.migrations.take_overlooked(action)) {
+      node_.send_edit({cib::history_removal(node_.self().name, action.resource)});
+    }
+    parts_.migrations.note_action(action);
+  }
+  if (action.node == node_.self().name) {
+    parts_.local.run(action);
   }
 }
 
