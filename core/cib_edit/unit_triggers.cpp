@@ -17,8 +17,8 @@ Strings unmanaged_triggers(const cib::Document& cib, const std::string& unit,
     };
     if (!section(cib, "resources").find_node(is_its_resource)) {
       warnings.push_back(formatted(
-          "{0} can start {1} on any node, and the cluster does not stop {0}. Disable it on all "
-          "nodes, or make systemd:{0} a resource in the same group",
+          "{0} can start {1} on any node, also where the cluster does not run it. Disable {0} on "
+          "all nodes, or make systemd:{0} a resource in the same group",
           trigger, unit));
     }
   }
