@@ -199,6 +199,31 @@ class UnitReference {
   Deadline deadline_;
 };
 
+/// Returns the result of the job. A job that another client has replaced is repeated.
+Result<std::string> run_start_job(Bus& bus, const std::string& unit, Deadline deadline) {
+  auto job = bus.start(unit, deadline);
+  while (job && *job == "canceled") {
+    job = bus.start(unit, deadline);
+  }
+  return job;
+}
+
+ActionResult start_result(Bus& bus, const std::string& unit, const std::string& job,
+                          const UnitState& after, Deadline deadline) {
+  if (activity(after) == Activity::running) {
+    return ActionResult::ok();
+  }
+  if (after.load_state == "not-found") {
+    return ActionResult::not_installed(describe_stopped(unit, after));
+  }
+  const std::string words = own_words(bus, unit, after, kForLastWords, deadline);
+  return ActionResult::failed(!words.empty()
+                                  ? words
+                                  : "the systemd start job for " + unit + " finished with " +
+                                        (job.empty() ? "no result" : "\"" + job + "\"") + ": " +
+                                        describe_stopped(unit, after));
+}
+
 }  // namespace
 
 Deadline own_deadline(const ActionContext& context) {
@@ -329,10 +354,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     if (const Status restored = restore_triggers(context, bus, unit, deadline); !restored) {
       return restored.error();
     }
-    auto job = bus.start(unit, deadline);
-    while (job && *job == "canceled") {  // Another client has replaced the job.
-      job = bus.start(unit, deadline);
-    }
+    const auto job = run_start_job(bus, unit, deadline);
     if (!job) {
       return job.error();
     }
@@ -344,18 +366,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     if (must_reload) {
       make_effective(context, bus, unit, true);
     }
-    if (activity(*after) == Activity::running) {
-      return ActionResult::ok();
-    }
-    if (after->load_state == "not-found") {
-      return ActionResult::not_installed(describe_stopped(unit, *after));
-    }
-    const std::string words = own_words(bus, unit, *after, kForLastWords, deadline);
-    return ActionResult::failed(!words.empty()
-                                    ? words
-                                    : "the systemd start job for " + unit + " finished with " +
-                                          (job->empty() ? "no result" : "\"" + *job + "\"") + ": " +
-                                          describe_stopped(unit, *after));
+    return start_result(bus, unit, *job, *after, deadline);
   });
   ActionResult result = end ? *end : failed(end.error());
   if (!end && end.error().code == Errc::unavailable) {
@@ -448,6 +459,19 @@ Result<ActionResult> UnitControl::check_members(const ActionContext& context, Bu
   return ActionResult::ok();
 }
 
+Result<ActionResult> UnitControl::check_stopped(const ActionContext& context, Bus& bus,
+                                                const std::string& unit,
+                                                const UnitState& state) const {
+  const Deadline deadline = own_deadline(context);
+  if (const auto former = check_former_unit(context, bus, unit, deadline); !former || *former) {
+    return former ? Result<ActionResult>(**former) : former.error();
+  }
+  if (context.is_probe() && state.load_state == "loaded") {
+    prepare_directory(bus, unit, deadline);
+  }
+  return stopped_result(context, bus, unit, state, deadline);
+}
+
 ActionResult UnitControl::check_node(const ActionContext& context, const std::string& unit) const {
   const Deadline deadline = own_deadline(context);
   auto bus = connect_();
@@ -491,14 +515,7 @@ ActionResult UnitControl::monitor(const ActionContext& context, const std::strin
         }
         return context.is_probe() ? ActionResult::ok() : check_members(context, bus, unit);
       case Activity::stopped:
-        if (const auto former = check_former_unit(context, bus, unit, deadline);
-            !former || *former) {
-          return former ? Result<ActionResult>(**former) : former.error();
-        }
-        if (context.is_probe() && state->load_state == "loaded") {
-          prepare_directory(bus, unit, deadline);
-        }
-        return stopped_result(context, bus, unit, *state, deadline);
+        return check_stopped(context, bus, unit, *state);
       case Activity::changing:
         break;
     }

@@ -44,6 +44,8 @@ class UnitControl {
                                            Deadline deadline) const;
   Result<agent::ActionResult> check_members(const agent::ActionContext& context, Bus& bus,
                                             const std::string& unit) const;
+  Result<agent::ActionResult> check_stopped(const agent::ActionContext& context, Bus& bus,
+                                            const std::string& unit, const UnitState& state) const;
   /// Runs `work` on a fresh connection, again and again while systemd cannot be reached.
   template <class Value>
   Result<Value> with_bus(Deadline deadline, const std::function<Result<Value>(Bus&)>& work) const;
