@@ -33,7 +33,15 @@ constexpr mainstay::agent::Description kDescription{
 class Misbehave final : public mainstay::agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override { return act(context); }
-  ActionResult stop(const ActionContext& context) override { return act(context); }
+  ActionResult stop(const ActionContext& context) override {
+    const std::string_view mode = context.parameter("mode");
+    if (mode != "busy" && mode != "final") {
+      return act(context);
+    }
+    static std::atomic<int> attempts = 0;
+    const auto kind = mode == "busy" ? FailureKind::ordinary : FailureKind::final;
+    return ++attempts % 3 == 0 ? ActionResult::ok() : ActionResult::failed("busy").as(kind);
+  }
   ActionResult monitor(const ActionContext& context) override { return act(context); }
 
  private:
@@ -72,10 +80,6 @@ class Misbehave final : public mainstay::agent::ResourceAgent {
       }
     } else if (mode == "decline") {
       return ActionResult::decline("mode=decline is for the script");
-    } else if (mode == "busy" || mode == "final") {
-      static std::atomic<int> attempts = 0;
-      const auto kind = mode == "busy" ? FailureKind::ordinary : FailureKind::final;
-      return ++attempts % 3 == 0 ? ActionResult::ok() : ActionResult::failed("busy").as(kind);
     } else if (mode == "rubbish") {
       return {static_cast<mainstay::agent::OcfExitCode>(4711), "x"};
     } else if (mode == "flood") {
