@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// When the stop of a plugin is repeated, and when its failure is returned.
 #include "core/executor/host/stop_repetition.h"
 
 #include <gtest/gtest.h>
