@@ -118,6 +118,9 @@ def outages(s):
         "node standby", "power-loss for 20000ms", "node maintenance"))
     s.random.shuffle(steps)
     s.add_steps(steps)
+    if any(setting.startswith("old-level") for setting in s.settings):
+        # Bans end by themselves only when all members support that.
+        s.lines.append(f"+100000ms {s.member()} resource cleanup")
 
 
 FAMILIES = (lost_state, failed_action, overlapping_commands, outages)
