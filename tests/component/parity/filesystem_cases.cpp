@@ -372,8 +372,8 @@ TEST(FilesystemOnTheKernel, ReleasesTheDeviceOfAFilesystemThatHasNoMountPoint) {
          Parameters{{somebody("user", "/run/mnt/inner"), "!umount -l /run/mnt"},
                     {apart, "!umount /run/mnt"}}) {
       Story story = on_loop({"start", "!" + make_inner + " /run/mnt/inner", user,
-                             somebody("neighbour", "/run/source"), unmount, "new-executor", "probe",
-                             "stop", is_free, gone("user"), still_there("neighbour"), "probe"});
+                             somebody("neighbor", "/run/source"), unmount, "new-executor", "probe",
+                             "stop", is_free, gone("user"), still_there("neighbor"), "probe"});
       story.insert(story.begin(), "!rm /run/disk.img && truncate -s 128M /run/disk.img && mkfs." +
                                       type + " -q /run/disk.img > /dev/null");
       EXPECT_EQ(codes_of(disk({{"fstype", type}}), story), (std::vector<int>{0, 1, 0, 7}))
