@@ -98,7 +98,7 @@ Status put_requested_options(ConfSection& conf, const std::vector<Strings>& more
 Status check_cluster_name(const Invocation& invocation, const CorosyncConf& conf) {
   const Strings nodes = names_of(conf);
   const std::string& name = conf.cluster_name;
-  if (invocation.has("name") || invocation.has("corosync_conf") ||
+  if (invocation.force || invocation.has("name") || invocation.has("corosync_conf") ||
       std::ranges::count(nodes, name) > 0) {
     return Done{};
   }
