@@ -62,12 +62,27 @@ std::string operations_text(const pugi::xml_node& primitive, const std::string& 
 /// By primitive: the nodes on which its agent reports changes by itself.
 using WatchingNodes = std::unordered_map<std::string_view, std::set<std::string>>;
 
+/// The entry of a monitor outlasts the stop that ends it.
+bool is_watched(const pugi::xml_node& history) {
+  long long watched = -1;
+  long long stopped = -1;
+  for (const pugi::xml_node entry : history.children("lrm_rsc_op")) {
+    const long long call = entry.attribute("call-id").as_llong();
+    if (entry.attribute(cib::kWatched).as_bool()) {
+      watched = std::max(watched, call);
+    } else if (std::string_view(entry.attribute("operation").value()) == "stop") {
+      stopped = std::max(stopped, call);
+    }
+  }
+  return watched > stopped;
+}
+
 WatchingNodes watching_nodes(const cib::Document& cib) {
   WatchingNodes nodes;
   for (const pugi::xml_node state : cib.root().child("status").children("node_state")) {
     for (const pugi::xml_node resource :
          state.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      if (resource.find_child_by_attribute("lrm_rsc_op", cib::kWatched, "true")) {
+      if (is_watched(resource)) {
         const std::string_view instance = resource.attribute("id").value();
         nodes[instance.substr(0, instance.find(':'))].insert(state.attribute("uname").value());
       }

@@ -273,6 +273,15 @@ TEST(ResourceConfig, SaysWhereEventsAreHeard) {
   }
   EXPECT_THAT(*report::resource_config_text(cib, {"VIP"}),
               HasSubstr("  Monitoring: events (on node1) and polling every 10s\n"));
+
+  cib::record_operation(cib, {.node = "node1",
+                              .resource = "VIP",
+                              .agent = {"ocf", "heartbeat", "IPaddr2"},
+                              .operation = "stop",
+                              .transition_key = "2:1:0:00000000-0000-0000-0000-000000000000",
+                              .call_id = 2});
+  EXPECT_THAT(*report::resource_config_text(cib, {"VIP"}),
+              HasSubstr("  Monitoring: polling every 10s\n"));
 }
 
 }  // namespace
