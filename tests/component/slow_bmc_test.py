@@ -3,16 +3,10 @@
 
     slow_bmc_test.py BUILD"""
 
-import json
-import os
-import subprocess
-import sys
-import tempfile
 import unittest
-from pathlib import Path
 
-MOCK = Path(__file__).resolve().parents[1] / "lab/harness/redfish_mock.py"
-BUILD = os.path.abspath(sys.argv[1])
+import redfish_bmc
+
 POWER = """#!/bin/sh
 cd "$(dirname "$0")"
 exec 3>&1 >/dev/null 2>&1
@@ -21,26 +15,10 @@ if [ "$1" = get ]; then {on_query}; [ -e off ] && echo power:0 >&3 || echo power
 
 
 def power_off(on_request, on_query="true", **parameters):
-    """Returns the agent's answer and the requests that the BMC has received. The shell commands may create the file "off"."""
-    with tempfile.TemporaryDirectory() as directory:
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=bmc",
-                        "-keyout", "key.pem", "-out", "certificate.pem"], cwd=directory, check=True, capture_output=True)
-        Path(directory, "power").write_text(POWER.format(on_request=on_request, on_query=on_query), encoding="ascii")
-        Path(directory, "power").chmod(0o755)
-        Path(directory, "fence_redfish.so").symlink_to(f"{BUILD}/lib/mainstay/agents/fence_redfish.so")
-        request = {"resource": "F", "agent": "stonith:fence_redfish", "action": "off", "meta": {"fence_target": "node2"},
-                   "timeout_ms": 60_000, "interval_ms": 0, "by_script": False,
-                   "parameters": {"ip": "127.0.0.1", "username": "user", "password": "secret", "ssl_insecure": "1", **parameters}}
-        with subprocess.Popen([sys.executable, "-B", MOCK, "127.0.0.1", directory, "user", "secret"], stdout=subprocess.PIPE,
-                              stderr=subprocess.DEVNULL) as bmc:
-            try:
-                bmc.stdout.readline()
-                answer = subprocess.run([f"{BUILD}/tests/agent_driver", f"{BUILD}/bin/mainstay-agent-host", directory], check=True,
-                                        input=json.dumps(request) + "\n", stdout=subprocess.PIPE, text=True,
-                                        env={"PATH": os.environ["PATH"]}).stdout
-            finally:
-                bmc.kill()
-        return json.loads(answer), Path(directory, "requests").read_text(encoding="ascii").splitlines()
+    """The shell commands may create the file "off"."""
+    request = {"action": "off", "meta": {"fence_target": "node2"}, "interval_ms": 0,
+               "parameters": {"ip": "127.0.0.1", "ssl_insecure": "1", **parameters}}
+    return redfish_bmc.run_agent(request, POWER.format(on_request=on_request, on_query=on_query))
 
 
 class SlowBmc(unittest.TestCase):
@@ -66,10 +44,4 @@ class SlowBmc(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if sys.argv[2:] != ["inside"]:
-        if subprocess.run(["unshare", "--net", "true"], check=False).returncode:
-            print("skipped: this test requires root and namespaces")
-            sys.exit(77)
-        os.execvp("unshare", ["unshare", "--net", sys.executable, "-B", *sys.argv, "inside"])
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    unittest.main(argv=sys.argv[:1])
+    redfish_bmc.main()
