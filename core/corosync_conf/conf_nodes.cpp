@@ -185,6 +185,14 @@ Result<LinkArgs> link_args(const Strings& args, bool with_number) {
 
 }  // namespace
 
+std::string first_address(const ConfSection& node) {
+  std::string address;
+  for (int link = 0; link < kMaxLinks && address.empty(); ++link) {
+    address = node.value_of(address_key(link));
+  }
+  return address;
+}
+
 std::vector<int> links_of(const ConfSection& conf) {
   std::vector<int> links;
   for (int link = 0; link < kMaxLinks; ++link) {
@@ -290,13 +298,13 @@ Status remove_links(ConfSection& conf, const Strings& links) {
     if (addresses_at(conf, *number).empty()) {
       return fail(Errc::not_found, "Cannot remove non-existent link '" + link + "'");
     }
-    if (*number == 0) {
-      return fail(
-          Errc::unsupported,
-          "cannot remove link 0: mainstay identifies nodes by their addresses on this link. To "
-          "change the addresses, run 'mainstay cluster link update 0 NODE=ADDRESS...'");
+    if (links_of(conf).size() == 1) {
+      return fail(Errc::conflict,
+                  "Cannot remove all links, there must be at least one link. Add "
+                  "another link first");
     }
     for (ConfSection* node : nodes_of(conf)) {
+      node->set("name", name_of(*node));  // Without a name, it is the address on link 0.
       node->set(address_key(*number), "");
     }
     if (const ConfSection* const interface = interface_of(conf, *number)) {
@@ -316,11 +324,12 @@ Status add_node(ConfSection& conf, const std::string& name, const Strings& addre
   if (known->nodes.empty()) {
     return no_nodelist();
   }
-  if (const std::size_t links = links_of(conf).size(); links != addresses.size()) {
+  const std::vector<int> links = links_of(conf);
+  if (links.size() != addresses.size()) {
     return fail(Errc::invalid_input,
                 formatted("cannot add node '{2}': the number of addresses ({1}) differs from the "
                           "number of links ({0}). Specify one addr=ADDRESS for each link",
-                          links, addresses.size(), name));
+                          links.size(), addresses.size(), name));
   }
   std::uint32_t id = 1;
   for (const ConfNode& node : known->nodes) {
@@ -339,8 +348,8 @@ Status add_node(ConfSection& conf, const std::string& name, const Strings& addre
     }
   }
   ConfSection& node = conf.sections("nodelist").front()->add_section("node");
-  for (std::size_t link = 0; link < addresses.size(); ++link) {
-    node.set(address_key(static_cast<int>(link)), addresses[link]);
+  for (std::size_t i = 0; i < links.size(); ++i) {
+    node.set(address_key(links[i]), addresses[i]);
   }
   node.set("name", name);
   node.set("nodeid", std::to_string(id));

@@ -20,6 +20,8 @@ Status rename_node(ConfSection& conf, const std::string& before, const std::stri
 /// Errors: the name is invalid.
 Status rename_cluster(ConfSection& conf, const std::string& name);
 
+/// The address of a `node` section on the link with the lowest number; empty if it has none.
+std::string first_address(const ConfSection& node);
 /// The links that nodes have addresses for, by their number, and the nodes' addresses there.
 std::vector<int> links_of(const ConfSection& conf);
 Options addresses_at(const ConfSection& conf, int link);
@@ -29,6 +31,7 @@ Options link_options(const ConfSection& conf, int link);
 /// there, an address that is taken, an unknown option.
 Status add_link(ConfSection& conf, const Strings& args);
 Status update_link(ConfSection& conf, const std::string& link, const Strings& args);
+/// Errors: a link does not exist, or none would remain.
 Status remove_links(ConfSection& conf, const Strings& links);
 
 /// After a change of nodes or quorum: two nodes alone must get on without each other; a device, or

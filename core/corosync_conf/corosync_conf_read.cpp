@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/format.h"
+#include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/conf_section.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_conf_line.h"
@@ -20,7 +21,7 @@ Result<CorosyncConf> parse_corosync_conf(std::string_view text) {
   for (const ConfSection* node : root->at("nodelist").sections("node")) {
     conf.nodes.push_back({.id = parse_conf_number(node->value_of("nodeid")).value_or(0),
                           .name = node->value_of("name"),
-                          .address = node->value_of("ring0_addr")});
+                          .address = first_address(*node)});
   }
   if (conf.nodes.size() > kMaxConfNodes) {
     return fail(Errc::limit_exceeded,

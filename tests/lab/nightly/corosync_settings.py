@@ -31,6 +31,17 @@ def change_links(admin):
     admin.type("node1", "mainstay cluster link update 1 options link_priority=7", code=1, expect="cluster is running on this node")
     admin.type("node1", "mainstay cluster link remove 1", expect="configuration reloaded")
     admin.type_until("node1", "corosync-cfgtool -s", code=None, reject="LINK ID 1")
+    admin.chapter("The cluster moves to another network and back, while it runs")
+    for old, network in ((0, "192.168.56"), (1, "172.16.0")):
+        admin.type("node1", f"mainstay cluster link add node1={network}.1 node2={network}.2", expect="configuration reloaded")
+        admin.type_until("node1", f"corosync-cfgtool -s | grep -A4 'LINK ID {1 - old}'", expect=r"nodeid:\s+2:\s+connected")
+        admin.type("node2", f"mainstay cluster link remove {old}", expect="configuration reloaded")
+        admin.type_until("node1", "corosync-cfgtool -s", code=None, reject=f"LINK ID {old}")
+        admin.type("node2", f"mainstay cluster link remove {1 - old}", code=1, expect="at least one link")
+        admin.type("node1", "mainstay cluster stop node2 && mainstay cluster start node2 --wait=50", timeout=90)
+        admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]")
+        admin.type("node1", "mainstay check", code=None, reject="error: .*(link|address)")
+    admin.claim(not admin.lab.bmcs.switched, "no node was fenced")
 
 
 def use_device(lab, admin):

@@ -64,6 +64,17 @@ TEST(CorosyncLinks, ComeAndGo) {
   EXPECT_EQ(changed.text(), kConf);
 }
 
+TEST(CorosyncLinks, TheFirstLinkCanBeReplaced) {
+  ConfSection changed = conf();
+  ASSERT_TRUE(add_link(changed, kAddresses));
+  ASSERT_TRUE(remove_links(changed, {"0"}));
+  ASSERT_TRUE(add_node(changed, "node3", {"10.1.0.3"}));
+  EXPECT_THAT(links_of(changed), ElementsAre(1));
+  EXPECT_EQ(addresses_at(changed, 1).size(), 3U);
+  EXPECT_EQ(parse_corosync_conf(changed.text())->nodes.front().address, "10.1.0.1");
+  EXPECT_THAT(remove_links(changed, {"1"}).error().context, HasSubstr("at least one link"));
+}
+
 TEST(CorosyncLinks, NeedAnAddressOfTheirOwnForEachNode) {
   ConfSection changed = conf();
   EXPECT_FALSE(add_link(changed, {"node1=10.1.0.1"}));
