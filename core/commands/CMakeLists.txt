@@ -6,7 +6,7 @@ mainstay_library(commands
           import.cpp labels.cpp new_hosts.cpp node.cpp older_syntax.cpp pcs_version.cpp plan.cpp program.cpp property.cpp qdevice.cpp
           quorum_device.cpp remote_nodes.cpp resource_definition.cpp resource_edits.cpp resource_relocation.cpp resource_secret.cpp
           resource_status.cpp sbd.cpp simulate.cpp status.cpp status_monitoring.cpp status_query.cpp stonith.cpp stonith_devices.cpp
-          uidgid.cpp view.cpp
+          stonith_disks.cpp uidgid.cpp view.cpp
   DEPENDS mainstay_procedures)
 target_compile_definitions(mainstay_commands PRIVATE MAINSTAY_VERSION="${PROJECT_VERSION}")
 mainstay_optimize_for_size(mainstay_commands)

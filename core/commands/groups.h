@@ -111,6 +111,8 @@ CommandList status_query_commands();
 Command stonith_command();
 // stonith_devices.cpp
 CommandList stonith_device_commands();
+// stonith_disks.cpp
+CommandList stonith_disk_commands();
 // uidgid.cpp
 CommandList cluster_uidgid_commands();
 

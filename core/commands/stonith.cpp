@@ -2,11 +2,9 @@
 // `mainstay stonith …`: fencing devices, their levels, and who was fenced.
 #include <algorithm>
 #include <array>
-#include <set>
 
 #include <pugixml.hpp>
 
-#include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/redefinition.h"
@@ -51,38 +49,6 @@ Result<CommandResult> show_devices(const Snapshot& at, const CommandArgs& reques
 Result<CommandResult> device_status(const Snapshot& at, const CommandArgs& request) {
   const auto text = resource_status_text(at, request, report::Which::devices);
   return text ? Result<CommandResult>(*text + levels_below(at.cib)) : text.error();
-}
-
-/// The list that `stonith update` would be given, for who may let resources restart.
-Result<CommandResult> update_disks(const Snapshot& at, const CommandArgs& request) {
-  const pugi::xml_node device =
-      request.args.empty() ? pugi::xml_node() : cib_edit::find_resource(at.cib, request.args[0]);
-  if (request.args.size() < 3 || !cib_edit::is_device(device)) {
-    return usage_error(
-        "'stonith update-scsi-devices' requires the ID of a fence device, followed by 'set', 'add' "
-        "or 'remove' and at least one path");
-  }
-  std::set<std::string> disks;
-  const std::string now = cib_edit::nvpair_value(device, "instance_attributes", "devices");
-  for (std::string_view rest = request.args[1] == "set" ? std::string_view() : now;
-       !rest.empty();) {
-    disks.emplace(take_until(rest, ','));
-  }
-  bool adds = true;
-  for (auto word = request.args.begin() + 1; word != request.args.end(); ++word) {
-    if (cib::is_one_of(*word, {"set", "add", "delete", "remove"})) {
-      adds = *word == "set" || *word == "add";
-    } else if (adds) {
-      disks.insert(*word);
-    } else {
-      disks.erase(*word);
-    }
-  }
-  return fail(Errc::unsupported,
-              formatted("cannot change the disks without unfencing all nodes again, which restarts "
-                        "the resources that require unfencing. To accept the restart, run: "
-                        "mainstay stonith update {} devices={}",
-                        request.args[0], join(Strings(disks.begin(), disks.end()), ",")));
 }
 
 Result<CommandResult> level_add(const Snapshot& at, const CommandArgs& request) {
@@ -171,24 +137,14 @@ constexpr auto kStonithCommands = command_table({
                   .run = level_config,
                   .options = kFormatOptions,
                   .commands = kLevelCommands}),
-    with_heading("SCSI fencing",
-                 {"update-scsi-devices",
-                  "Print the command that changes the disks of fence_scsi or fence_mpath\n"
-                  "Unlike pcs, mainstay cannot change the disks without restarting the resources "
-                  "that require unfencing. This command changes nothing: it fails and prints the "
-                  "equivalent 'stonith update' command.",
-                  "ID set PATH…\n"
-                  "ID [add PATH…] [remove PATH…]",
-                  "mainstay stonith update-scsi-devices scsi-fence add /dev/disk/by-id/scsi-data2",
-                  update_disks, kOfReached}),
 });
 
 }  // namespace
 
 Command stonith_command() {
   static const std::vector<Command> all =
-      joined({stonith_device_commands(), kStonithCommands, stonith_sbd_commands(),
-              common_resource_commands(), description_commands()});
+      joined({stonith_device_commands(), kStonithCommands, stonith_disk_commands(),
+              stonith_sbd_commands(), common_resource_commands(), description_commands()});
   return {.names = "stonith",
           .text =
               "Manage fence devices and fence nodes\n"

@@ -2,6 +2,7 @@
 """Situations that test the safety rules of ARCHITECTURE.md on booted hosts, each on a new cluster with fencing."""
 
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -231,6 +232,42 @@ def fabric_fencing(lab, admin):
     admin.type("node1", "mainstay resource create Later ocf:heartbeat:Dummy --wait=30")
     admin.type("node2", "systemctl start mainstayd")
     admin.type_until("node1", "mainstay status", expect=r"Data\s.*Started node2")
+
+
+FENCE_DISKS = r"""#!/bin/sh
+eval "$(grep -E '^(action|devices)=')"
+case ${1:+metadata}$action in
+metadata*) echo '<resource-agent name="fence_disks"><parameters><parameter name="devices"/><parameter name="plug"/></parameters><actions>
+  <action name="on" on_target="1" automatic="1"/><action name="off"/><action name="monitor"/></actions></resource-agent>' ;;
+on) ls $(echo "$devices" | tr , ' ') >/run/registered ;;
+monitor) echo "$devices" >/run/monitored ;;
+esac
+"""
+
+
+@case(hosts=3)
+def disks_change_without_a_restart(lab, admin):
+    """storage.py does this with fence_scsi."""
+    for host in lab.hosts.values():
+        write(host.root, "/usr/sbin/fence_disks", FENCE_DISKS, 0o755)
+        host.run("touch /run/a /run/b /run/c /run/d")
+    admin.type("node2", "rm /run/d")
+    admin.type("node1", "mainstay stonith create disks fence_disks devices=/run/a pcmk_host_list='node1 node2 node3' "
+                        "op monitor interval=1s meta provides=unfencing && mainstay constraint location disks prefers node1")
+    wait_idle(admin, "node1")
+    since = time.time()
+    with ThreadPoolExecutor() as clients:
+        list(clients.map(lambda node, disk: admin.type_until(node, f"mainstay stonith update-scsi-devices disks add {disk}"),
+                         ("node1", "node3"), ("/run/b", "/run/c")))
+    admin.type("node2", "mainstay stonith update-scsi-devices disks add /run/d", code=1, expect="unfence node2.*keeps its former disks")
+    admin.type("node2", "mainstay stonith update-scsi-devices disks remove /run/a")
+    admin.type_until("node1", "cat /run/monitored", expect="^/run/b,/run/c$")
+    for node in lab.hosts:
+        admin.type(node, "paste -s /run/registered && systemctl restart mainstayd", expect=r"^/run/b\s/run/c$")
+        admin.type_until(node, "mainstay status", expect=online(*lab.hosts), reject="unmanaged")
+        wait_idle(admin, node)
+    admin.type("node1", f"journalctl -u mainstayd --since=@{since:.6f}", expect="action=monitor", reject="resource=VIP action=stop")
+    nobody_was_fenced(lab, admin)
 
 
 def install_script(admin, node, name, edit):

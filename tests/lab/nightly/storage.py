@@ -119,6 +119,21 @@ class Trial:
                   reject="action=(stop|demote)|fencing_requested")
         self.await_writers()
 
+    def add_disk(self):
+        """The later faults then fence both disks."""
+        self.admin.chapter("The fence device gets a second disk")
+        target = "iqn.2026-01.org.example:data"
+        disk = f"/dev/disk/by-path/ip-192.168.56.3:3260-iscsi-{target}-lun-1"
+        self.type("storage", f"targetcli /backstores/block create more /dev/vdc && targetcli /iscsi/{target}/tpg1/luns create "
+                             "/backstores/block/more")
+        for node in PAIR:
+            self.type(node, f"iscsiadm --mode session --rescan && udevadm wait {disk}")
+        since = self.type(VICTIM, "date +%s").out.strip()
+        self.type(SURVIVOR, f"mainstay stonith update-scsi-devices scsi add {disk}")
+        self.type(SURVIVOR, f"sg_persist --no-inquiry --read-keys {disk}", expect="2 registered reservation keys")
+        self.await_normal()
+        self.type(VICTIM, f"journalctl -u mainstayd --since @{since}", reject="resource=Files action=stop")
+
     def run(self, fault):
         """Returns the longest time without an acknowledged write, in seconds."""
         self.admin.chapter(fault)
@@ -209,6 +224,8 @@ def host_names(name):
 def test_storage(faults, lab, admin, name):
     trial = Trial(lab, admin, STACKS[name])
     trial.set_up()
+    if STACKS[name].fencing == "disk":
+        trial.add_disk()
     trial.restart_daemons()
     gaps = []
     for fault in faults:

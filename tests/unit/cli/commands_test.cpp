@@ -282,6 +282,7 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
                             "stonith history cleanup",
                             "stonith list",
                             "stonith update",
+                            "stonith update-scsi-devices",
                             "view"}));
 }
 

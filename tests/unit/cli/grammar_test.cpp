@@ -151,8 +151,6 @@ INSTANTIATE_TEST_SUITE_P(
 INSTANTIATE_TEST_SUITE_P(
     OtherNodes, Grammar,
     testing::Values(Line{"cluster node clear node2", "uname=\"node1\"", "uname=\"node2\""},
-                    refused("stonith update-scsi-devices f1 add /dev/b /dev/a",
-                            "f1 devices=/dev/a,/dev/b"),
                     refused("client local-auth", "can use the cluster without logging in")));
 
 INSTANTIATE_TEST_SUITE_P(

@@ -68,6 +68,20 @@ TEST_F(Program, RefusesInvalidGuestAndRemoteNodes) {
   }
 }
 
+TEST_F(Program, ChangesTheDisksOfAFenceDevice) {
+  use_running_cluster();
+  const auto update = [this](const std::string& words) {
+    return run(cib_edit::args("stonith update-scsi-devices bmc " + words));
+  };
+  ASSERT_EQ(update("set /dev/c /dev/b"), kDone);
+  ASSERT_EQ(update("add /dev/a remove /dev/c"), kDone);
+  for (const char* refused : {"remove /dev/c", "remove /dev/a /dev/b", "/dev/d /dev/e"}) {
+    EXPECT_NE(update(refused), kDone) << refused;
+  }
+  ASSERT_EQ(run({"cluster", "cib"}), kDone);
+  EXPECT_THAT(output.text, testing::HasSubstr(R"(value="/dev/a,/dev/b")"));
+}
+
 TEST_F(Program, AcceptsAGuestThatHasNoNodeEntry) {
   use_running_cluster();
   for (const char* line : {"cluster node add-guest vm Web remote-port=3122", "resource ban bmc vm",
