@@ -38,9 +38,10 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "concurrent-fencing", Kind::boolean, "true", kScheduler,
      "Whether the cluster may fence several nodes at the same time. If false, it fences them one "
      "after another"},
-    {kCluster, "dc-deadtime", Kind::time, "0s", kController,
+    {kCluster, "dc-deadtime", Kind::time, "20s", kController,
      "Time that a starting cluster waits for the nodes that it has not seen, before it fences them "
-     "(see startup-fencing). No resource starts meanwhile. Pacemaker's default is 20s"},
+     "(see startup-fencing). It counts from the start of mainstayd on the DC. No resource starts "
+     "meanwhile"},
     {kCluster, "election-timeout", Kind::time, "2min", kUnread,
      "In Pacemaker, the timeout for the election of a DC"},
     {kCluster, "enable-acl", Kind::boolean, "false", kController,

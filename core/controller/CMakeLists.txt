@@ -15,7 +15,7 @@ mainstay_library(controller
     clients/clients.cpp clients/fencing_requests.cpp
     transition/describe.cpp transition/in_flight_order.cpp transition/migration_order.cpp transition/plan.cpp
     transition/probe_order.cpp transition/real_planner.cpp transition/transition.cpp transition/unseen_order.cpp
-    fencing/fencing_coordinator.cpp
+    fencing/fencing_coordinator.cpp fencing/latecomers.cpp
     remote/remote_deadlines.cpp remote/remote_policy.cpp remote/remote_sessions.cpp remote/remote_supervisor.cpp
     dc/announcements.cpp dc/background_plan.cpp dc/designated_controller.cpp dc/outages.cpp dc/setback_review.cpp
     dc/start_retries.cpp

@@ -71,6 +71,7 @@ WARNING_SOURCES = {
     "controller/dc/designated_controller.cpp": ("report",),
     "controller/storage/durability.cpp": ("failures",),
     "controller/fencing/fencing_coordinator.cpp": ("retries_in_progress",),
+    "controller/fencing/latecomers.cpp": ("awaited",),
     "controller/transition/describe.cpp": ("failed_fencing_text",),
     "controller/transition/transition.cpp": ("loop_text", "why_blocked", "why_not_fenced"),
     "controller/transition/unseen_order.cpp": ("unseen_text",),

@@ -9,7 +9,6 @@
 #include "core/base/number.h"
 #include "core/base/unix_time.h"
 #include "core/cib/query.h"
-#include "core/cib/unseen_nodes.h"
 #include "core/controller/quorum/votes.h"
 #include "core/fencing/choice.h"
 #include "core/model/operation_codes.h"
@@ -118,16 +117,6 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
   return reasons;
 }
 
-std::optional<TimePoint> FencingCoordinator::end_of_deadtime() {
-  const TimePoint now = node_.now().steady;
-  if (!first_plan_ && node_.view().quorate) {
-    first_plan_ = now;
-  }
-  const TimePoint end =
-      first_plan_.value_or(now) + cib::cluster_duration(node_.cib(), "dc-deadtime");
-  return end > now ? std::optional(end) : std::nullopt;
-}
-
 Fencings FencingCoordinator::state_for_plan() {
   Fencings fencings{.possible = node_.supports(Feature::fencing),
                     .running = {},
@@ -141,13 +130,8 @@ Fencings FencingCoordinator::state_for_plan() {
     const Pause& pause = entry.second;
     return pause.circumstances != now || (pause.until && *pause.until <= node_.now().steady);
   });
-  std::optional<TimePoint> next;
-  if (const auto end = end_of_deadtime()) {
-    fencings.awaited = cib::unseen_cluster_nodes(node_.cib());
-    if (!fencings.awaited.empty()) {
-      next = *end;
-    }
-  }
+  auto [awaited, next] = latecomers_.awaited(node_);
+  fencings.awaited = std::move(awaited);
   for (const auto& [target, pause] : pauses_) {
     const fencing::PastFencing* last = last_of(node_.fencings().past(), target);
     fencings.failed[target] = last == nullptr ? "the journal has the reason" : last->reason;

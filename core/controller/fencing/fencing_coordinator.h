@@ -12,6 +12,7 @@
 
 #include "core/base/time.h"
 #include "core/controller/context/context.h"
+#include "core/controller/fencing/latecomers.h"
 #include "core/controller/transition/transition.h"
 #include "core/fencing/fencing_config.h"
 #include "core/fencing/record.h"
@@ -38,6 +39,7 @@ class FencingCoordinator {
   /// The message that reports an agent's outcome; none if the step is no longer wanted.
   std::optional<FenceStepEnded> agent_finished(const model::ActionOutcome& outcome);
 
+  void note_view() { latecomers_.note(node_.view(), node_.now().steady); }
   /// Sends the request for a fence action of the DC's plan.
   void request(const std::string& id, const model::GraphAction& action);
   /// For the DC's next plan. Arms Timer::fence_retry for the end of the first pause.
@@ -52,8 +54,6 @@ class FencingCoordinator {
 
  private:
   std::map<std::string, std::string> reasons_against_unfencing() const;
-  /// None if that time has passed, or the option is not set.
-  std::optional<TimePoint> end_of_deadtime();
 
   /// A step that this node must run.
   struct PendingStep {
@@ -94,7 +94,7 @@ class FencingCoordinator {
   std::map<std::string, TimePoint> deadlines_;  ///< when a step of another node counts as lost
   std::uint64_t next_call_ = kFirstCall;
   std::map<std::string, Pause> pauses_;  ///< by target
-  std::optional<TimePoint> first_plan_;  ///< with quorum; dc-deadtime counts from it
+  Latecomers latecomers_;
 };
 
 }  // namespace mainstay::controller

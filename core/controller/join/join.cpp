@@ -85,6 +85,7 @@ void Join::change_view(const model::View& view) {
   }
   parts_.contact.note_delivery();
   const model::View before = parts_.place.change_view(view);
+  parts_.fencer.note_view();
   if (cluster != nullptr) {
     log_host_changes(before);
   }

@@ -526,8 +526,9 @@ std::string Transition::why_not_fenced(const model::GraphAction& action) const {
       unfences(action) && why != fencings_.not_unfenced.end()) {
     return why->second;
   }
-  if (!unfences(action) && fencings_.awaited.contains(action.node)) {
-    return "the cluster waits for it to start until dc-deadtime has passed";
+  if (const auto why = fencings_.awaited.find(action.node);
+      !unfences(action) && why != fencings_.awaited.end()) {
+    return why->second;
   }
   const auto failed = fencings_.failed.find(action.node);
   if (failed == fencings_.failed.end()) {

@@ -53,7 +53,7 @@ struct Fencings {
   std::map<std::string, Running> running;     ///< by target
   std::map<std::string, std::string> failed;  ///< why, by target: not tried again for now
   std::map<std::string, std::string> not_unfenced = {};  ///< why a node must stay cut off
-  std::set<std::string> awaited = {};  ///< unseen nodes for which dc-deadtime has not passed
+  std::map<std::string, std::string> awaited = {};       ///< why a missing node is not fenced yet
 };
 
 class Transition {
