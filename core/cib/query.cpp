@@ -12,11 +12,13 @@
 #include "core/base/check.h"
 #include "core/base/format.h"
 #include "core/cib/duration.h"
+#include "core/cib/history.h"
 #include "core/cib/options.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
 #include "core/model/operation_codes.h"
+#include "core/model/setback.h"
 
 namespace mainstay::cib {
 namespace {
@@ -265,10 +267,12 @@ Change forget_not_installed(const Document& document, const std::string& node) {
            entry.attribute("rc-code").as_int() == model::kOcfErrInstalled;
   };
   for (const pugi::xml_node history : histories.children("lrm_resource")) {
-    if (!history.find_child(lacked)) {
+    const std::string id = history.attribute("id").value();
+    // The DC ends an outage, because it also probes the other nodes.
+    if (!history.find_child(lacked) ||
+        transient_attribute(document, node, model::outage_attribute(id))) {
       continue;
     }
-    const std::string id = history.attribute("id").value();
     change.push_back(history_removal(node, id));
     std::ranges::move(failure_removal(document, node, id), std::back_inserter(change));
   }

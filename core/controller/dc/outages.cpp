@@ -64,6 +64,7 @@ const model::Setback::Site* impaired_site(const cib::Document& cib, const model:
 std::optional<TimePoint> Outages::review(Context& node, const model::Setback& setback,
                                          const Forecast& forecast, RunActions& checks) {
   const Site* const holder = impaired_site(node.cib(), setback);
+  const bool may_end = !awaits_repairs(node.cib(), setback);
   std::optional<TimePoint> next;
   for (const Site& site : setback.sites) {
     const Key key{setback.resource, site.node};
@@ -72,7 +73,7 @@ std::optional<TimePoint> Outages::review(Context& node, const model::Setback& se
       checks_.erase(key);
       continue;
     }
-    if (site.has_outage && end_if_over(node, setback, site)) {
+    if (site.has_outage && may_end && end_if_over(node, setback, site)) {
       continue;
     }
     if (const auto known = checks_.find(key); known != checks_.end() && !site.has_outage &&
@@ -157,6 +158,20 @@ Duration Outages::passing_time(const Key& key) const {
   return found != checks_.end() && found->second.passes_since
              ? found->second.passed - *found->second.passes_since
              : Duration{-1};
+}
+
+/// Whoever repairs one of several nodes probably repairs the others too, and may then start the
+/// service by hand.
+bool Outages::awaits_repairs(const cib::Document& cib, const model::Setback& setback) const {
+  int affected = 0;
+  Duration longest{-1};
+  for (const Site& site : setback.sites) {
+    if (site.has_outage && !site.is_excluded) {
+      ++affected;
+      longest = std::max(longest, passing_time({setback.resource, site.node}));
+    }
+  }
+  return affected > 1 && longest < kGrace && lacks_node(cib, setback);
 }
 
 bool Outages::end_if_over(Context& node, const model::Setback& setback, const Site& site) {

@@ -58,6 +58,7 @@ class Outages {
 
   std::optional<TimePoint> check(Context& node, const model::Setback& setback, const Site& site,
                                  RunActions& checks);
+  bool awaits_repairs(const cib::Document& cib, const model::Setback& setback) const;
   bool end_if_over(Context& node, const model::Setback& setback, const Site& site);
   void fail_over(Context& node, const model::Setback& setback, const Site& holder,
                  const Forecast& forecast);

@@ -23,7 +23,7 @@ using scheduler::ScoreReason;
 
 /// To be read after "node1 is excluded".
 std::string exclusion_phrase(const model::ClusterState& state, const ScoreReason& ban) {
-  if (ban.cause == ScoreCause::fail_limit) {
+  if (ban.cause == ScoreCause::fail_limit && !is_outage(state, ban)) {
     return formatted("because {} reached its migration-threshold there", ban.source);
   }
   if (ban.cause == ScoreCause::capacity) {

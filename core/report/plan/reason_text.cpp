@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "core/base/format.h"
+#include "core/model/setback.h"
 
 namespace mainstay::report {
 namespace {
@@ -119,6 +120,14 @@ std::string cause(const Reason& reason) {
   return "due to " + model::summary_text(reason);
 }
 
+bool is_outage(const model::ClusterState& state, const ScoreReason& reason) {
+  const model::Values& attributes = state.nodes[static_cast<std::size_t>(reason.node)].attributes;
+  const std::string_view instance = reason.source;
+  return reason.cause == model::ScoreCause::fail_limit &&
+         (attributes.contains(model::outage_attribute(instance)) ||
+          attributes.contains(model::outage_attribute(instance.substr(0, instance.find(':')))));
+}
+
 std::string phrase(const model::ClusterState& state, const ScoreReason& reason) {
   using Cause = model::ScoreCause;
   const std::string& node = state.nodes[static_cast<std::size_t>(reason.node)].name;
@@ -153,6 +162,9 @@ std::string phrase(const model::ClusterState& state, const ScoreReason& reason) 
     case Cause::ticket:
       return formatted("because its ticket {} is not granted or is in standby", reason.source);
     case Cause::fail_limit:
+      if (is_outage(state, reason)) {
+        return formatted("because {} has an outage that affects {}", node, reason.source);
+      }
       return formatted(
           "because {} reached its migration-threshold on {}; clear the failures with 'mainstay "
           "resource cleanup'",

@@ -13,6 +13,9 @@ namespace mainstay::report {
 /// What a score came from, to be read after it: "by the location constraint likes-node2".
 std::string phrase(const model::ClusterState& state, const scheduler::ScoreReason& reason);
 
+/// Whether a ban for failures lasts only as long as an outage of its node.
+bool is_outage(const model::ClusterState& state, const scheduler::ScoreReason& reason);
+
 /// "node1 and node2 have the same score, and node1 had fewer resources assigned to it"; empty if
 /// the scores alone decided the node of this primitive.
 std::string tie_break_text(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
