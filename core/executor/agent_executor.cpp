@@ -239,8 +239,9 @@ class AgentExecutor::Engine {
     }
     job->agent = job->request.agent;
     if (const Status recorded = started_.begins(job->request); !recorded) {
-      finished(job,
-               {model::OperationStatus::done, model::kOcfErrGeneric, recorded.error().context});
+      finished(job, {.exit_code = model::kOcfErrGeneric,
+                     .reason = recorded.error().context,
+                     .failure_kind = model::FailureKind::outage});
       return;
     }
     if (const auto known = answer_for_device(job->request)) {

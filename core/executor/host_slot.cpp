@@ -344,7 +344,12 @@ void HostSlot::after_crash(const std::string& fault, std::vector<JobPtr> victims
     ++crashes_;
     not_before_ = system_.loop.steady() + backoff(crashes_);
   }
-  if (victims.size() == 1) {
+  // The OOM killer or an administrator may have ended the process. A failed start would ban this
+  // node, and a failed stop would have it fenced.
+  const auto is_to_blame = [](const Job& job) {
+    return job.attempts >= (job.request.action == "stop" ? kMaxAttempts : 2);
+  };
+  if (victims.size() == 1 && is_to_blame(*victims.front())) {
     const JobPtr& job = victims.front();
     Verdict verdict{
         model::OperationStatus::error, model::kOcfErrGeneric,
@@ -354,7 +359,7 @@ void HostSlot::after_crash(const std::string& fault, std::vector<JobPtr> victims
     return;
   }
   for (const JobPtr& job : victims) {
-    job->suspect = true;
+    job->suspect = job->suspect || victims.size() > 1;
   }
   retry(std::move(victims), fault);
 }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/agent/mainstay_agent_abi.h"
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/log.h"
@@ -272,6 +273,9 @@ std::string StartedResources::doubt(const model::ActionRequest& action,
 }
 
 Status StartedResources::begins(const model::ActionRequest& action) {
+  if (action.meta.contains(agent::kNodeCheck)) {
+    return try_record(action);
+  }
   const Effect effect = effect_of(action);
   Status recorded = Done{};
   if (effect == Effect::starts) {
@@ -290,6 +294,17 @@ Status StartedResources::begins(const model::ActionRequest& action) {
     interrupted_.erase(action.resource);
   }
   return Done{};
+}
+
+/// A full or read-only directory is an outage of the node, because it makes every start fail.
+Status StartedResources::try_record(const model::ActionRequest& check) const {
+  if (directory_.empty()) {
+    return Done{};
+  }
+  const RestartFile file(files_, directory_ + "/check", kMaxFile);
+  const Status written = file.save(text_of(check.resource, entry_of(check)));
+  file.remove();
+  return written ? written : within("cannot record a start", written.error());
 }
 
 Status StartedResources::set_unfinished(const std::string& resource, const std::string& action) {

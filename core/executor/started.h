@@ -66,7 +66,8 @@ class StartedResources {
 
   /// Before an action runs: what is half started has to be stopped, too.
   /// An error means that a start or promotion could not be recorded. The action must then fail
-  /// without running, because the next daemon would have no evidence of it.
+  /// without running, because the next daemon would have no evidence of it. A node check fails
+  /// while that would happen.
   Status begins(const model::ActionRequest& action);
   /// Records the result of `action`.
   void ended(const model::ActionRequest& action, model::OperationStatus status, int exit_code);
@@ -79,6 +80,7 @@ class StartedResources {
   void read(const RestartFile& file);
   Status keep(const std::string& resource, Started entry);
   Status set_unfinished(const std::string& resource, const std::string& action);
+  Status try_record(const model::ActionRequest& check) const;
   RestartFile file_of(const std::string& resource) const;
 
   Files& files_;

@@ -57,10 +57,11 @@ class Interruption : public ExecutorTest {
     const auto found = host::find_process(id);
     return found && !found->is_zombie;
   }
+  int agent_host_pid() const {
+    return executor_->host_pid(launcher_ == "script" ? "" : TEST_PLUGIN_DIR "/launching.so");
+  }
   host::ProcessId agent_host() {
-    const int pid =
-        executor_->host_pid(launcher_ == "script" ? "" : TEST_PLUGIN_DIR "/launching.so");
-    return *known_.insert(host::find_process(pid).value().id).first;
+    return *known_.insert(host::find_process(agent_host_pid()).value().id).first;
   }
   /// The child of the agent host from which the process descends.
   host::ProcessId root_of(const host::ProcessId& process) {
@@ -136,6 +137,15 @@ TEST_P(InterruptedAction, EndsAfterTheDaemonHasExited) {
 
 TEST_P(InterruptedAction, EndsAfterTheAgentHostWasKilled) {
   const std::uint64_t id = begin("start");
+  const host::ProcessId first = detached_;
+  std::filesystem::remove(directory_ + "/attached");
+  std::filesystem::remove(directory_ + "/detached");
+  const host::ProcessId killed = agent_host();
+  host::signal_process(killed, SIGKILL);
+  run_until([&] { return agent_host_pid() != killed.pid; });
+  attached_ = await("attached");
+  detached_ = await("detached");
+  EXPECT_FALSE(lives(first)) << "the start was repeated beside its first attempt";
   host::signal_process(agent_host(), SIGKILL);
   EXPECT_NE(outcome_of(id).exit_code, 0);
   expect_clean("stop", 0);
@@ -167,12 +177,11 @@ TEST_P(InterruptedAction, EndsAfterItsTimeout) {
 }
 
 TEST_P(InterruptedAction, FailsTheStopWhileAProcessCannotBeKilled) {
-  const std::uint64_t id = begin("start");
+  begin("start");
   if (!freeze(detached_)) {
     GTEST_SKIP() << "the freezer of cgroup v1 is not available";
   }
-  host::signal_process(agent_host(), SIGKILL);
-  outcome_of(id);
+  restart_daemon();
   for (const char* name : {"monitor", "stop"}) {
     model::ActionRequest wanted = action(name);
     wanted.timeout = Duration{2'000};

@@ -172,9 +172,10 @@ TEST_F(NativeAgent, SurvivesTheSuddenDeathOfAHost) {
   ASSERT_EQ(perform(misbehaving("warm", "ok")).exit_code, 0);
   const int host = executor_->host_pid(misbehave_file());
   ASSERT_GT(host, 0);
-  const std::uint64_t victim = submit(misbehaving("victim", "hang"));
+  ::kill(host, SIGSTOP);
+  const std::uint64_t victim = submit(misbehaving("victim", "ok"));
   ::kill(host, SIGKILL);
-  EXPECT_THAT(outcome_of(victim).exit_reason, HasSubstr("signal 9"));
+  EXPECT_EQ(outcome_of(victim).exit_code, 0);
   EXPECT_EQ(perform(misbehaving("after", "ok")).exit_code, 0);
   EXPECT_NE(executor_->host_pid(misbehave_file()), host);
 }

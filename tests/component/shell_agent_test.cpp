@@ -95,11 +95,17 @@ TEST_F(ShellAgent, LeavesAStartedServiceAloneWhenTheHostEnds) {
 
 TEST_F(ShellAgent, EndsARunningActionWhenTheHostIsKilled) {
   const std::uint64_t victim = submit(scripted("h", "hang"));
-  wait_for_pid("h");
-  const int child = written_pid("h");
-  ::kill(executor_->host_pid(""), SIGKILL);
+  std::vector<int> children;
+  for (int attempt = 0; attempt < 2; ++attempt) {
+    wait_for_pid("h");
+    children.push_back(written_pid("h"));
+    std::filesystem::remove(directory_ + "/h");
+    const int host = executor_->host_pid("");
+    ::kill(host, SIGKILL);
+    run_until([&] { return executor_->host_pid("") != host; });
+  }
   EXPECT_THAT(outcome_of(victim).exit_reason, HasSubstr("signal 9"));
-  EXPECT_TRUE(is_gone(child));
+  EXPECT_TRUE(std::ranges::all_of(children, is_gone));
 }
 
 TEST_F(ShellAgent, EndsARunningActionWithTheExecutor) {

@@ -47,10 +47,14 @@ class Slot : public ::testing::Test, protected test::ManualSystem {
     send(ReadyFrame{});
     return take_begun();
   }
-  /// Submits an action, and returns the time until a new host is started for it.
-  Duration delay_of_next_host() {
+  /// Submits an action, and returns the time until a new host is started for it. With `crashes`,
+  /// the present host exits first.
+  Duration delay_of_next_host(bool crashes = false) {
     const TimePoint begin = loop.steady();
     const std::size_t before = processes.helpers.size();
+    if (crashes) {
+      exit_host();
+    }
     for (submit("A"); processes.helpers.size() == before && loop.steady() < begin + 1min;) {
       loop.advance(1ms);
     }
@@ -108,22 +112,37 @@ TEST_F(Slot, RepeatsTheActionsOfACrashedHostAloneAndInTheirOrder) {
 }
 
 TEST_F(Slot, DelaysTheHostAfterRepeatedCrashesUntilAnActionEnds) {
-  for (const Duration expected : {0ms, 0ms, 50ms, 100ms}) {
-    EXPECT_EQ(delay_of_next_host(), expected);
-    exit_host();
+  submit("A");
+  become_ready();
+  for (const Duration expected : {0ms, 50ms, 100ms, 200ms}) {
+    EXPECT_EQ(delay_of_next_host(true), expected);
   }
-  EXPECT_EQ(delay_of_next_host(), 200ms);
   succeed("A");
   submit("A");
-  exit_host();
-  EXPECT_EQ(delay_of_next_host(), 0ms);
+  EXPECT_EQ(delay_of_next_host(true), 0ms);
 }
 
 TEST_F(Slot, DoesNotDelayTheHostAfterCrashesWithoutAnAction) {
+  submit("A");
+  become_ready();
   for (int crash = 0; crash < 3; ++crash) {
-    EXPECT_EQ(delay_of_next_host(), 0ms);
     succeed("A");
-    exit_host();
+    EXPECT_EQ(delay_of_next_host(true), 0ms);
+  }
+}
+
+TEST_F(Slot, TriesAStartTwiceAndAStopFiveTimesIfTheHostExits) {
+  for (const auto& [action, attempts] : {std::pair("start", 2), std::pair("stop", 5)}) {
+    submit("A")->request.action = action;
+    for (int attempt = 0; attempt < attempts; ++attempt) {
+      EXPECT_THAT(ended_, IsEmpty());
+      loop.advance(4s);
+      EXPECT_THAT(become_ready(), ElementsAre("A"));
+      exit_host();
+    }
+    EXPECT_THAT(
+        std::exchange(ended_, {}),
+        ElementsAre(formatted("A: plugin: the agent host exited (exit code 3) during {}", action)));
   }
 }
 
