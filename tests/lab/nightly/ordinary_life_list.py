@@ -4,13 +4,15 @@
 A source documents the event or the behavior that a situation relies on. harness/life/README.md describes the fields.
 """
 
-from harness.life.machine_steps import (bmc_restarts, fake_clock, fill, freeze, lose_power, memory_pressure, pause, reboot, slow_power_off,
-                                        small_var, step_clock, stutter)
-from harness.life.network_steps import carrier_loss, drop_packets, ifdown, link, name_server, open_download, use_networkd
-from harness.life.services import APACHE_OCF, APACHE_UNIT, APP, APP_AND_WORKER, APP_IN_TARGET, APP_SOCKET, APP_UMBRELLA, FILE_SYSTEM
-from harness.life.situation import ACTIVE, BOTH, NODE1, NODE2, Situation
+from harness.life.machine_steps import (bmc_restarts, fake_clock, fill, freeze, lose_power, memory_pressure, pause, power_on, reboot,
+                                        slow_power_off, small_var, step_clock, stutter)
+from harness.life.network_steps import (carrier_loss, drop_packets, ifdown, link, lose_lease, name_server, open_download, reload_driver,
+                                        use_networkd)
+from harness.life.services import APACHE_OCF, APACHE_UNIT, APP, APP_AND_WORKER, APP_IN_TARGET, APP_SOCKET, APP_UMBRELLA, FILE_SYSTEM, VIP
+from harness.life.situation import ACTIVE, ALL, BOTH, NODE1, NODE2, NODE3, Situation
 from harness.life.steps import (admin, attempt, await_service, background, drop_in, kill_main, move, run, sleep, standby, start_at_boot,
                                 unstandby)
+from harness.shared_disk import DISK
 
 CARRIER = "Linux, Documentation/networking/operstates.rst"
 AGENTS = "https://github.com/ClusterLabs/resource-agents"
@@ -20,6 +22,7 @@ TOKEN = "corosync.conf(5), token"
 
 HEARTBEAT, SERVICE = "eth0", "eth1"
 TWO_LINKS = "node1 addr=172.16.0.1 addr=192.168.56.1 node2 addr=172.16.0.2 addr=192.168.56.2"
+THREE = "node1 node2 node3"
 SLOW_TOKEN = "node1 node2 totem token=30000 consensus=36000"
 APACHE_PID = "$(cat /run/apache2/apache2.pid)"
 TYPO = "/etc/apache2/conf-enabled/typo.conf"
@@ -78,6 +81,36 @@ NETWORK = [
               [drop_packets(NODE1, "iifname eth1", 10), sleep(15), run(NODE1, "nft flush ruleset")]),
     Situation("move_with_a_slow_name_server", "resolv.conf(5), timeout", APACHE_OCF, [name_server("silent"), sleep(12), move()]),
     Situation("crash_without_a_name_server", "resolv.conf(5)", APACHE_UNIT, [name_server("absent"), kill_main(NODE1, "apache2")]),
+    Situation("switch_of_three_nodes_restarts", CARRIER, APACHE_UNIT,
+              [link(ALL, SERVICE, "down"), sleep(15), link(NODE3, SERVICE, "up"), sleep(0.5), link(BOTH, SERVICE, "up")], nodes=THREE),
+    Situation("only_the_third_node_keeps_its_link", CARRIER, FILE_SYSTEM, [carrier_loss(BOTH, SERVICE, 30)], nodes=THREE),
+    Situation("switch_of_three_nodes_also_carries_corosync", "votequorum(5)", APACHE_UNIT,
+              [link(ALL, SERVICE, "down"), carrier_loss(ALL, HEARTBEAT, 20), link(ALL, SERVICE, "up")], nodes=THREE,
+              prepare=[start_at_boot()]),
+    Situation("cluster_manager_is_upgraded_while_the_switch_restarts", CARRIER, APACHE_UNIT,
+              [link(BOTH, SERVICE, "down"), sleep(4), attempt(NODE1, "systemctl restart $MANAGER"), sleep(6), link(BOTH, SERVICE, "up")]),
+    Situation("all_cluster_managers_restart_while_the_active_link_is_down", CARRIER, APP,
+              [link(NODE1, SERVICE, "down"), sleep(0.5), attempt(ALL, "systemctl restart $MANAGER"), sleep(30),
+               link(NODE1, SERVICE, "up")], nodes=THREE),
+    Situation("two_administrators_clean_up_while_the_switch_restarts", "crm_resource(8), --cleanup", APACHE_OCF,
+              [link(BOTH, SERVICE, "down"), sleep(3), attempt(BOTH, "crm_resource --cleanup"), sleep(3),
+               attempt(BOTH, "crm_resource --refresh"), sleep(6), link(BOTH, SERVICE, "up")]),
+    Situation("passive_node_reboots_while_the_active_link_is_down", CARRIER, APACHE_UNIT,
+              [link(NODE1, SERVICE, "down"), reboot(NODE2), sleep(25), link(NODE1, SERVICE, "up")], prepare=[start_at_boot()]),
+    Situation("active_node_loses_its_lease_for_20s", "systemd.network(5), KeepConfiguration=", APACHE_UNIT,
+              [lose_lease(NODE1, SERVICE, 20)]),
+    Situation("both_nodes_lose_their_leases_for_3s", "Linux, ip-sysctl.rst, promote_secondaries", APACHE_OCF,
+              [lose_lease(BOTH, SERVICE, 3)]),
+    Situation("network_driver_is_reloaded", "modprobe(8), --remove", FILE_SYSTEM,
+              [reload_driver(NODE1, SERVICE, 3), sleep(5), reload_driver(NODE2, SERVICE, 3)]),
+    Situation("address_is_flushed_six_times", "nmcli(1), device reapply", APACHE_UNIT,
+              repeat(6, attempt(NODE1, f"ip addr del {VIP}/24 dev eth1"), sleep(0.8))),
+    Situation("one_of_three_nodes_is_cut_off_for_8s", TOKEN, APP, [carrier_loss(NODE3, HEARTBEAT, 8)], nodes=THREE,
+              prepare=[start_at_boot()], fencings=1),
+    Situation("service_crashes_while_the_switch_restarts", CARRIER, APACHE_OCF,
+              [link(BOTH, SERVICE, "down"), sleep(2), run(NODE1, f"kill -KILL {APACHE_PID}"), sleep(8), link(BOTH, SERVICE, "up")]),
+    Situation("standby_while_the_switch_restarts", CARRIER, FILE_SYSTEM,
+              [link(BOTH, SERVICE, "down"), sleep(2), standby(NODE1), sleep(8), link(BOTH, SERVICE, "up")]),
 ]
 
 THE_SERVICE = [
@@ -143,6 +176,38 @@ THE_SERVICE = [
               [background(NODE1, "cd /srv/site && trap '' TERM && exec sleep 300"), sleep(1), move()]),
     Situation("file_system_has_a_bind_mount_during_a_move", f"{AGENTS}/pull/1721", FILE_SYSTEM,
               [run(NODE1, "mount --bind /srv/site /mnt"), move()]),
+    Situation("unit_dies_4s_after_each_start", "systemd.service(5), Type=", APP,
+              [exits_after(NODE1, 4), kill_main(NODE1, "app"), sleep(40), drop_in(NODE1, "app", "")]),
+    Situation("unit_dies_early_on_two_of_three_nodes", "systemd.service(5), Type=", APP,
+              [exits_after(BOTH, 0.5), kill_main(NODE1, "app")], nodes=THREE, spare_node=False),
+    Situation("cluster_manager_restarts_while_the_unit_dies_early", "systemd.service(5), Type=", APP,
+              [exits_after(NODE1, 1), kill_main(NODE1, "app"), sleep(1.5), attempt(NODE1, "systemctl restart $MANAGER")],
+              spare_node=False),
+    Situation("unit_never_reports_that_it_is_ready", "sd_notify(3)", APP, [move()],
+              prepare=[drop_in(NODE2, "app", "[Service]\nType=notify\nTimeoutStartSec=5\nExecStart=\nExecStart=/bin/sleep 300")],
+              spare_node=False),
+    Situation("condition_of_the_unit_fails_on_one_node", "systemd.unit(5), ConditionPathExists=", APP,
+              [standby(NODE1), sleep(5), unstandby(NODE1)], prepare=[drop_in(NODE2, "app", "[Unit]\nConditionPathExists=/etc/app.conf")],
+              spare_node=False),
+    Situation("port_stays_occupied_for_4s_after_a_crash", "bind(2), EADDRINUSE", APACHE_UNIT,
+              [background(NODE1, "until timeout 4 python3 /usr/local/bin/app; [ $? = 124 ]; do :; done"), kill_main(NODE1, "apache2")]),
+    Situation("unit_reaches_its_start_limit", "systemd.unit(5), StartLimitBurst=", APP,
+              repeat(4, attempt(ACTIVE, "pkill -KILL -x app"), sleep(4)),
+              prepare=[drop_in(BOTH, "app", "[Unit]\nStartLimitIntervalSec=300\nStartLimitBurst=3")]),
+    Situation("unit_is_recycled_every_7s", "systemd.service(5), RuntimeMaxSec=", APP, [sleep(25), drop_in(BOTH, "app", "")],
+              prepare=[drop_in(BOTH, "app", "[Service]\nRuntimeMaxSec=7\nRestart=always")]),
+    Situation("frozen_unit_moves", "systemctl(1), freeze", APP, [run(NODE1, "systemctl freeze app"), move()],
+              prepare=[drop_in(BOTH, "app", "[Service]\nTimeoutStopSec=5")]),
+    Situation("file_system_is_unmounted_by_hand", "umount(8), --lazy", FILE_SYSTEM, [run(NODE1, "umount --lazy /srv/site")]),
+    Situation("disk_appears_late_on_the_other_node", "udev(7)", FILE_SYSTEM,
+              [run(NODE2, f"mv {DISK} /dev/away"), standby(NODE1), sleep(6), run(NODE2, f"mv /dev/away {DISK}"), await_service(NODE2),
+               unstandby(NODE1)]),
+    Situation("runtime_directory_of_apache_is_removed", "tmpfiles.d(5)", APACHE_OCF, [run(BOTH, "rm -rf /run/apache2"), sleep(2), move()]),
+    Situation("backend_of_one_node_is_down_for_6s", "systemd.service(5), Type=", APP,
+              [run(NODE1, "touch /run/app.fails"), kill_main(NODE1, "app"), sleep(6), run(NODE1, "rm /run/app.fails")]),
+    Situation("disk_is_missing_on_both_nodes_during_a_move", "multipath.conf(5), no_path_retry", FILE_SYSTEM,
+              [run(BOTH, f"mv {DISK} /dev/away"), standby(NODE1), sleep(5), run(BOTH, f"mv /dev/away {DISK}"), await_service(NODE2),
+               unstandby(NODE1)]),
 ]
 
 ADMINISTRATION = [
@@ -194,6 +259,30 @@ ADMINISTRATION = [
               prepare=[start_at_boot(), drop_in(NODE2, "app", "[Service]\nExecStartPre=/bin/sleep 6")]),
     Situation("reboot_with_a_unit_after_multi_user_target", "systemd.unit(5), After=", APP, [reboot(NODE1)],
               prepare=[start_at_boot(), drop_in(BOTH, "app", "[Unit]\nAfter=multi-user.target")]),
+    Situation("systemctl_isolate", "systemctl(1), isolate", APACHE_UNIT, [attempt(NODE1, "systemctl isolate multi-user.target")],
+              prepare=[start_at_boot()]),
+    Situation("unit_file_is_missing_during_an_upgrade", "deb-systemd-helper(1p)", APP,
+              [run(BOTH, "cd /etc/systemd/system; systemctl stop app; mv app.service /root; systemctl daemon-reload; sleep 3; "
+                         "mv /root/app.service .; systemctl daemon-reload"), attempt(NODE1, "systemctl start app")]),
+    Situation("unit_is_stopped_for_8s_of_repairs", "systemctl(1), stop", FILE_SYSTEM,
+              [attempt(NODE1, "systemctl stop apache2; sleep 8; systemctl start apache2")]),
+    Situation("work_in_maintenance_mode", "crm_attribute(8)", APACHE_UNIT,
+              [admin("crm_attribute -n maintenance-mode -v true"), sleep(1), carrier_loss(NODE1, SERVICE, 4),
+               run(NODE1, "systemctl restart apache2"), admin("crm_attribute -n maintenance-mode -v false")]),
+    Situation("two_administrators_move_the_service", "crm_resource(8), --move", FILE_SYSTEM,
+              [attempt(BOTH, "crm_resource -r Site --move --node $([ $(hostname) = node1 ] && echo node2 || echo node3)"), sleep(5),
+               attempt(BOTH, "crm_resource -r Site --clear")], nodes=THREE),
+    Situation("unit_crashes_while_the_cluster_manager_restarts", "systemctl(1), restart", APP,
+              [background(NODE1, "sleep 0.05; pkill -KILL -x app"), attempt(NODE1, "systemctl restart $MANAGER")]),
+    Situation("corosync_is_upgraded_on_three_nodes_at_once", "systemd.unit(5), Requires=", APACHE_UNIT,
+              [attempt(ALL, "systemctl restart corosync")], nodes=THREE),
+    Situation("three_nodes_reboot_at_once", "systemctl(1), reboot", FILE_SYSTEM, [reboot(ALL)], nodes=THREE, prepare=[start_at_boot()]),
+    Situation("two_of_three_nodes_reboot", "votequorum(5)", APP, [reboot(BOTH)], nodes=THREE, prepare=[start_at_boot()]),
+    Situation("systemctl_restart_under_the_agent", "systemctl(1), restart", APACHE_OCF,
+              repeat(4, attempt(ACTIVE, "systemctl restart apache2"), sleep(2))),
+    Situation("program_is_replaced_on_both_nodes", "install(1)", APP,
+              [run(BOTH, "mv /usr/local/bin/app /root; systemctl try-restart app; sleep 4; mv /root/app /usr/local/bin"),
+               attempt(NODE1, "systemctl start app")]),
 ]
 
 MACHINE = [
@@ -231,6 +320,28 @@ MACHINE = [
               nodes=SLOW_TOKEN),
     Situation("token_of_30s_and_the_passive_node_loses_power", "corosync.conf(5), consensus", APACHE_OCF, [lose_power(NODE2), sleep(70)],
               nodes=SLOW_TOKEN, fencings=1),
+    Situation("journal_stalls_for_20s_during_a_crash", "systemd-journald.service(8)", APACHE_UNIT,
+              [run(BOTH, "pkill -STOP -x systemd-journal"), attempt(NODE1, f"kill -KILL {APACHE_PID}"), sleep(20),
+               attempt(BOTH, "pkill -CONT -x systemd-journal")]),
+    Situation("var_is_read_only_during_moves", "ext4(5), errors=remount-ro", APP,
+              [run(NODE1, "for directory in $(findmnt -rno TARGET -S small); do mount -o remount,bind,ro $directory; done; true"),
+               move(), move()], prepare=[small_var(NODE1)]),
+    Situation("third_node_boots_12s_late_after_a_power_cut", "Pacemaker Explained, dc-deadtime", APACHE_UNIT,
+              [lose_power(ALL), sleep(3), power_on(BOTH), sleep(12), power_on(NODE3)],
+              nodes=THREE, prepare=[start_at_boot()]),
+    Situation("node_rejoins_while_its_bmc_powers_it_off", "fence_ipmilan(8), --power-timeout", APACHE_UNIT,
+              [link(NODE1, HEARTBEAT, "down"), slow_power_off(NODE1, 5, link(NODE1, HEARTBEAT, "up"))], nodes=THREE, fencings=1,
+              prepare=[start_at_boot()]),
+    Situation("run_is_full_on_the_target_of_a_move", "tmpfs(5), size", APACHE_UNIT,
+              [fill(NODE2, "/run"), standby(NODE1), sleep(5), run(NODE2, "rm /run/filler"), await_service(NODE2), unstandby(NODE1)]),
+    Situation("executor_is_killed_during_a_stop", "proc(5), oom_score", APP,
+              [standby(NODE1), sleep(1.5), attempt(NODE1, "pkill -KILL '^(mainstay-agent|pacemaker-exec)'"), await_service(NODE2),
+               unstandby(NODE1)], prepare=[drop_in(NODE1, "app", "[Service]\nExecStop=/bin/sleep 4")]),
+    Situation("executor_is_killed_during_a_start", "proc(5), oom_score", APP,
+              [standby(NODE1), sleep(1.5), attempt(NODE2, "pkill -KILL '^(mainstay-agent|pacemaker-exec)'"), await_service(NODE2),
+               unstandby(NODE1)], prepare=[drop_in(NODE2, "app", "[Service]\nExecStartPre=/bin/sleep 4")]),
+    Situation("two_of_three_nodes_lose_power_in_turn", "votequorum(5)", FILE_SYSTEM,
+              [lose_power(NODE1), sleep(30), lose_power(ACTIVE), sleep(30)], nodes=THREE, prepare=[start_at_boot()], fencings=2),
 ]
 
 SITUATIONS = {situation.name: situation for situation in NETWORK + THE_SERVICE + ADMINISTRATION + MACHINE}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The two-node cluster of one trial, with the same configuration under either cluster manager."""
+"""The cluster of one trial, with the same configuration under either cluster manager."""
 
 import os
 import shlex
@@ -12,17 +12,12 @@ from ..process import call, poll
 from ..shared_disk import DISK, SharedDisk
 from .copies import Copies
 from .services import MOUNT_POINT, VIP
-from .situation import ACTIVE, BOTH, NODE1, NODE2
+from .situation import ACTIVE, ALL, BOTH, NODE1, NODE2
 
-NODES = (NODE1, NODE2)
 COMMAND_TIMEOUT_S = 200
 POLL_S = 0.2
 REQUEST_INTERVAL_MS = 25
 CRM_EX_TIMEOUT = 124
-
-
-def other(node):
-    return NODE2 if node == NODE1 else NODE1
 
 
 class Cluster:
@@ -30,6 +25,7 @@ class Cluster:
 
     def __init__(self, lab, manager, timing, cleanup):
         self.lab, self.manager, self.timing, self.cleanup = lab, manager, timing, cleanup
+        self.all = tuple(lab.hosts)
         self.copies = Copies(lab)
         self._switched_on_by_hand = []
 
@@ -38,13 +34,14 @@ class Cluster:
         self._boot(situation.service)
         self.run(NODE1, f"mainstay cluster setup life {situation.nodes}")
         # The command line adds the timeouts and defaults that pcs adds.
-        commands = [*self.lab.bmcs.device_commands(NODES, ""), *situation.service.commands, "constraint location add home VIP node1 1000"]
+        commands = [*self.lab.bmcs.device_commands(self.all, ""), *situation.service.commands,
+                    "constraint location add home VIP node1 1000"]
         self.run(NODE1, " && ".join(["cp /var/lib/mainstay/cib/cib.xml .", *(f"mainstay -f cib.xml {line}" for line in commands)]))
         for preparation in situation.prepare:
             preparation.perform(self)
-        for node in NODES:
+        for node in self.all:
             self.run(node, "systemctl start --no-block corosync $MANAGER")
-        poll("both nodes to join", self._both_online, COMMAND_TIMEOUT_S, 1)
+        poll("all nodes to join", self._all_online, COMMAND_TIMEOUT_S, 1)
         self.run(NODE1, "for part in rsc_defaults resources constraints; do sed -n \"/<$part>/,/<.$part>/p\" cib.xml; done >parts.xml && "
                         "cibadmin --modify --scope configuration --xml-text \"<configuration>$(cat parts.xml)</configuration>\"")
         self._start_observers()
@@ -54,9 +51,10 @@ class Cluster:
             raise LabError("the service did not start on node1")
 
     def nodes(self, which):
-        if which == BOTH:
-            return NODES
-        return (self.copies.last_address_holder if which == ACTIVE else which,)
+        return {ALL: self.all, BOTH: (NODE1, NODE2), ACTIVE: (self.copies.last_address_holder,)}.get(which, (which,))
+
+    def others(self, node):
+        return [name for name in self.all if name != node]
 
     def shell(self, command):
         return f"PATH={self.manager.tools}:$PATH MANAGER={self.manager.unit}; {command}"
@@ -74,25 +72,25 @@ class Cluster:
 
     def admin(self, command):
         """Runs a command of the cluster on a node that accepts it. Returns whether one did."""
-        return any((answer := self.attempt(node, f"timeout 30 {command}")) and answer.code == 0 for node in (NODE2, NODE1))
+        return any((answer := self.attempt(node, f"timeout 30 {command}")) and answer.code == 0 for node in reversed(self.all))
 
     def set_standby(self, node, value):
         return self.admin(f"crm_attribute --node {node} --name standby --update {value}")
 
     def is_busy(self):
         """Only decides when a trial may end. No part of an outcome comes from the cluster manager."""
-        for node in NODES:
+        for node in self.all:
             answer = self.attempt(node, "timeout 10 crm_resource --wait --timeout=3s")
             if answer and answer.code in (0, CRM_EX_TIMEOUT):
                 return answer.code != 0
         return False
 
-    def await_service(self, node, limit):
-        """Returns whether `node` serves the client within `limit` seconds, or before the cluster has become idle."""
+    def await_service(self, nodes, limit):
+        """Returns whether one of `nodes` serves the client within `limit` seconds, or before the cluster has become idle."""
         begin = time.monotonic()
         while time.monotonic() - begin < limit or (time.monotonic() - begin < self.timing.busy_limit and self.is_busy()):
             checked = time.monotonic()
-            has_address = self.copies.address_holders() == [node]
+            has_address = self.copies.address_holders() in ([node] for node in nodes)
             time.sleep(POLL_S)
             if has_address and any(stamp > checked for stamp, _ in self.lab.client.answers(checked)):
                 return True
@@ -107,7 +105,7 @@ class Cluster:
         """A node that was already off is only switched on by its fencing."""
         switched = self.lab.bmcs.switched
         return sum(max(switched.count((node, "off")), switched.count((node, "on")) - self._switched_on_by_hand.count(node))
-                   for node in NODES)
+                   for node in self.all)
 
     def _boot(self, service):
         for host in self.lab.hosts.values():
@@ -129,9 +127,9 @@ class Cluster:
             page = shlex.quote("This page comes from disk.")
             self.run(NODE1, f"mkdir site && echo {page} >site/index.html && mkfs.ext4 -q -d site {DISK}")
 
-    def _both_online(self):
+    def _all_online(self):
         status = self.attempt(NODE1, "crm_mon -1").out
-        return "Online: [ node1 node2 ]" in status and "partition with quorum" in status
+        return f"Online: [ {' '.join(self.all)} ]" in status and "partition with quorum" in status
 
     def _start_observers(self):
         # With the default of 1 s, the phase of the client's ARP requests would add up to a second to an outage.

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Detects a resource that is active on both nodes. It reads the kernel's tables, so it also sees a paused or disconnected node."""
+"""Detects a resource that is active on two nodes. It reads the kernel's tables, so it also sees a paused or disconnected node."""
 
 import contextlib
+import itertools
 import os
 import threading
 
 from ..shared_disk import DISK
 from .services import VIP
-from .situation import NODE1, NODE2
+from .situation import NODE1
 
 INTERVAL_S = 0.1
 
@@ -48,6 +49,14 @@ def _active(host):
     return found
 
 
+def _active_on_both(first, second):
+    """One host is read before and after the other, so that a move between two reads does not look like two copies."""
+    doubled = _active(second)
+    for host in (first, second):
+        doubled = doubled and doubled & _active(host)
+    return doubled
+
+
 class Copies:
     def __init__(self, lab):
         self._hosts = lab.hosts
@@ -67,11 +76,7 @@ class Copies:
         return [name for name, host in self._hosts.items() if _has_address(host)]
 
     def current(self):
-        """node2 is read before and after node1, so that a move between two reads does not look like two copies."""
-        doubled = _active(self._hosts[NODE2])
-        for node in (NODE1, NODE2):
-            doubled = doubled and doubled & _active(self._hosts[node])
-        return doubled
+        return set().union(*(_active_on_both(*pair) for pair in itertools.combinations(self._hosts.values(), 2)))
 
     def _watch(self):
         while not self._stopped.wait(INTERVAL_S):

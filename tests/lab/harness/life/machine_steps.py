@@ -54,8 +54,14 @@ def stutter(cluster, which, seconds):
 
 
 @step
-def lose_power(cluster, node):
-    cluster.lab.hosts[node].power_off()
+def lose_power(cluster, which):
+    for node in cluster.nodes(which):
+        cluster.lab.hosts[node].power_off()
+
+
+@step
+def power_on(cluster, which):
+    on_each(cluster, which, cluster.switch_on)
 
 
 @step
@@ -74,11 +80,13 @@ def reboot(cluster, which):
 
 
 @step
-def slow_power_off(cluster, node, seconds):
-    """The BMC accepts the next request to power off, and the power goes that much later."""
+def slow_power_off(cluster, node, seconds, *meanwhile):
+    """The BMC accepts the next request to power off, and the power goes that much later. The steps run after the request."""
     bmcs = cluster.lab.bmcs
     bmcs.ignoring_off.add(node)
     if bmcs.ignored.wait(COMMAND_TIMEOUT_S):
+        for each in meanwhile:
+            each.perform(cluster)
         time.sleep(seconds)
         bmcs.ignoring_off.remove(node)
         bmcs.switch_off(node)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Faults of links, interfaces and name servers. `which` is NODE1, NODE2, BOTH or ACTIVE."""
+"""Faults of links, interfaces and name servers. `which` is a node, BOTH, ALL or ACTIVE."""
 
 import os
 import subprocess
@@ -43,6 +43,25 @@ def ifdown(cluster, which, interface, seconds):
     """The commands that ifupdown runs for a static address, in ifdown and then in ifup."""
     on_each(cluster, which, lambda node: cluster.run(
         node, f"ip -4 addr flush dev {interface} && ip link set {interface} down && sleep {seconds} && "
+              f"ip addr add {_address(cluster, node, interface)}/24 brd + dev {interface} && ip link set {interface} up"))
+
+
+@step
+def lose_lease(cluster, which, interface, seconds):
+    """A DHCP client removes its address, and later adds it again. The link stays up."""
+    def lose(node):
+        address = f"{_address(cluster, node, interface)}/24"
+        cluster.run(node, f"ip addr del {address} dev {interface} && sleep {seconds} && ip addr add {address} brd + dev {interface}")
+
+    on_each(cluster, which, lose)
+
+
+@step
+def reload_driver(cluster, which, interface, seconds):
+    """No interface has that name meanwhile."""
+    on_each(cluster, which, lambda node: cluster.run(
+        node, f"ip -4 addr flush dev {interface} && ip link set {interface} down && ip link set {interface} name gone && "
+              f"sleep {seconds} && ip link set gone name {interface} && "
               f"ip addr add {_address(cluster, node, interface)}/24 brd + dev {interface} && ip link set {interface} up"))
 
 

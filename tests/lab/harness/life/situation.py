@@ -4,8 +4,9 @@
 import hashlib
 from dataclasses import dataclass, field
 
-NODE1, NODE2 = "node1", "node2"
-BOTH = "both"
+NODE1, NODE2, NODE3 = "node1", "node2", "node3"
+BOTH = "both"  # node1 and node2
+ALL = "all"
 ACTIVE = "active"  # the node that had the address last
 
 _FUNCTIONS = {}
@@ -48,6 +49,9 @@ class Situation:
     fencings: int = 0
     starts_second_copy: bool = False
     worse_because: str = ""
+
+    def hosts(self):
+        return [word for word in self.nodes.split() if word in (NODE1, NODE2, NODE3)]
 
     def fingerprint(self):
         """Changes with everything that affects a run, and not with the expectations."""

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The commands of an administrator. `which` is NODE1, NODE2, BOTH or ACTIVE."""
+"""The commands of an administrator. `which` is a node, BOTH, ALL or ACTIVE."""
 
 import shlex
 import time
@@ -7,9 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 from .. import files
 from ..errors import LabError
-from .cluster import other
 from .services import UNITS
-from .situation import ACTIVE, BOTH, step
+from .situation import ACTIVE, ALL, step
 
 
 def on_each(cluster, which, function):
@@ -64,7 +63,7 @@ def drop_in(cluster, which, service, text):
 
 @step
 def start_at_boot(cluster):
-    run_on(cluster, BOTH, "systemctl enable corosync $MANAGER")
+    run_on(cluster, ALL, "systemctl enable corosync $MANAGER")
 
 
 @step
@@ -82,13 +81,13 @@ def unstandby(cluster, which):
 
 @step
 def await_service(cluster, node):
-    cluster.await_service(node, cluster.timing.move_limit)
+    cluster.await_service([node], cluster.timing.move_limit)
 
 
 @step
 def move(cluster):
-    """A planned move through standby. An administrator takes the standby back if the other node does not take over."""
+    """A planned move through standby. An administrator takes the standby back if no other node takes over."""
     node, = cluster.nodes(ACTIVE)
     standby(node).perform(cluster)
-    cluster.await_service(other(node), cluster.timing.move_limit)
+    cluster.await_service(cluster.others(node), cluster.timing.move_limit)
     cluster.set_standby(node, "off")

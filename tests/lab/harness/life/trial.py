@@ -9,7 +9,7 @@ from datetime import datetime
 from ..host import Host
 from ..lab import Lab
 from ..process import call
-from .cluster import NODES, Cluster, other
+from .cluster import Cluster
 from .verdict import Outcome, outages
 
 POLL_S = 0.5
@@ -51,11 +51,12 @@ def _await_outcome(cluster):
 def _can_move(cluster):
     """A node that the situation left banned or out of the cluster is a manual step, although the client sees nothing of it."""
     node = cluster.copies.last_address_holder
-    state = cluster.attempt(other(node), "systemctl is-active $MANAGER")
-    if state is None or state.out.strip() in ("inactive", "failed"):
-        return False
-    cluster.set_standby(other(node), "off")
-    return cluster.set_standby(node, "on") and cluster.await_service(other(node), cluster.timing.move_limit)
+    for other in cluster.others(node):
+        state = cluster.attempt(other, "systemctl is-active $MANAGER")
+        if state is None or state.out.strip() in ("inactive", "failed"):
+            return False
+        cluster.set_standby(other, "off")
+    return cluster.set_standby(node, "on") and cluster.await_service(cluster.others(node), cluster.timing.move_limit)
 
 
 def _measure(cluster, situation, note):
@@ -68,7 +69,7 @@ def _measure(cluster, situation, note):
     returned = _await_outcome(cluster)
     periods, lasting = _outages(cluster, begin), cluster.copies.current()
     note("outages, in seconds after the first step: " + ", ".join(f"{start - begin:.1f} to {end - begin:.1f}" for start, end in periods))
-    note("status:\n" + "".join(answer.out for node in NODES if (answer := cluster.attempt(node, "timeout 10 crm_mon -1rf"))))
+    note("status:\n" + "".join(answer.out for node in cluster.all if (answer := cluster.attempt(node, "timeout 10 crm_mon -1rf"))))
     can_move = _can_move(cluster) if returned and situation.spare_node else None
     note(f"the BMCs switched: {cluster.lab.bmcs.switched}")
     return Outcome(round(sum(end - start for start, end in periods), 2), returned, cluster.fencings(), sorted(cluster.copies.seen),
@@ -76,12 +77,13 @@ def _measure(cluster, situation, note):
 
 
 def run_trial(situation, manager, image, timing, log_path):
-    """Returns the Outcome. `image` is a root directory with mainstay installed. The log gets the steps and the journals of both nodes."""
+    """Returns the Outcome. `image` is a root directory with mainstay installed. The log gets the steps and the journals of all nodes."""
     class ImageHost(Host):
         def base_directory(self):
             return image
 
-    with open(log_path, "w", encoding="utf-8", buffering=1) as log, Lab(NODES, kind=ImageHost) as lab, contextlib.ExitStack() as cleanup:
+    with (open(log_path, "w", encoding="utf-8", buffering=1) as log, Lab(situation.hosts(), kind=ImageHost) as lab,
+          contextlib.ExitStack() as cleanup):
         def note(text):
             print(f"{datetime.now():%H:%M:%S.%f} {text}", file=log)
 

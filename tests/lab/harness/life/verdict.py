@@ -15,9 +15,9 @@ class Outcome:
     downtime: float = 0.0  # in seconds; if the service did not return, until the trial gave up
     returned: bool = True  # without a person
     fencings: int = 0
-    second_copies: list = field(default_factory=list)  # the resources that were active on both nodes at some time
+    second_copies: list = field(default_factory=list)  # the resources that were active on two nodes at some time
     lasting_copies: list = field(default_factory=list)  # those that still were at the end
-    can_move: bool | None = None  # whether the other node took over afterwards, without a cleanup; None: not tried
+    can_move: bool | None = None  # whether another node took over afterwards, without a cleanup; None: not tried
 
 
 def outages(answers, begin, end):
