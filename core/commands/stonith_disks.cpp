@@ -154,7 +154,7 @@ Status unfence_or_restore(const CibAccess& access, const std::string& device,
                           const std::string& former) {
   const Status unfenced = unfence_nodes(access);
   if (unfenced) {
-    return unfenced;
+    return Done{};
   }
   static_cast<void>(access.await_idle(kProbeTimeout));  // A later probe must see the former disks.
   const auto restored =
