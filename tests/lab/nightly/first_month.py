@@ -5,7 +5,6 @@ After routine work, the redundancy returns without a manual step, and no acknowl
 and the page's remedy restores the redundancy. Each step prints a line `DOWNTIME`. first_month_list.py defines the guides.
 """
 
-import re
 import time
 
 import pytest
@@ -34,7 +33,7 @@ class Month:
                             ("restart", lambda: self.on_primary(restart)),
                             ("standby and back", lambda: self.on_primary(standby, unstandby)),
                             ("restart of mainstayd", self.restart_daemons),
-                            ("default drills", lambda: self.drill(f"{drill} --yes")),
+                            ("default drills", lambda: self.on_primary(f"{drill} --yes")),
                             ("rolling reboot", lambda: self.reboot(f"{reboot} --yes")),
                             ("stop and start", lambda: self.on_primary(stop, start))):
             self.step(title, work)
@@ -61,15 +60,6 @@ class Month:
         node = self.service.primary()
         for command in commands:
             self.service.type(node, command)
-
-    def drill(self, command):
-        """An earlier drill can move the primary to the node that a later one fences."""
-        answer = self.service.type(self.service.primary(), command, code=None)
-        if answer.code != 0:
-            self.admin.claim(self.guide.may_diverge and " 1 failed" in answer.out and re.search(r"Fence \w+: failed", answer.out),
-                             "only the fencing of a primary that may diverge has failed")
-            self.service.type("node1", "mainstay status", expect=r"\(1236\)")
-            self.restore_replica()
 
     def switch_over(self, command):
         old = self.service.primary()
