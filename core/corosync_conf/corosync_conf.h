@@ -18,7 +18,7 @@ inline constexpr std::size_t kMaxConfNodes = 128;  // CPG_MEMBERS_MAX
 struct ConfNode {
   std::uint32_t id = 0;
   std::string name;
-  std::string address;  ///< ring0_addr
+  std::string address;  ///< on the link with the lowest number
   bool operator==(const ConfNode&) const = default;
 };
 

@@ -160,8 +160,8 @@ Duration Outages::passing_time(const Key& key) const {
              : Duration{-1};
 }
 
-/// Whoever repairs one of several nodes probably repairs the others too, and may then start the
-/// service by hand.
+/// An administrator who repairs one of several nodes probably repairs the others too, and may then
+/// start the service manually.
 bool Outages::awaits_repairs(const cib::Document& cib, const model::Setback& setback) const {
   int affected = 0;
   Duration longest{-1};
