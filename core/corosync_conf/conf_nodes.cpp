@@ -303,8 +303,13 @@ Status remove_links(ConfSection& conf, const Strings& links) {
                   "Cannot remove all links, there must be at least one link. Add "
                   "another link first");
     }
+    const auto lacks_name = [](const ConfSection* node) { return node->value_of("name").empty(); };
+    if (*number == 0 && std::ranges::any_of(nodes_of(conf), lacks_name)) {
+      return fail(Errc::conflict,
+                  "cannot remove link 0: its addresses identify the nodes that have no name. Add "
+                  "'name' to each node in corosync.conf first");
+    }
     for (ConfSection* node : nodes_of(conf)) {
-      node->set("name", name_of(*node));  // Without a name, it is the address on link 0.
       node->set(address_key(*number), "");
     }
     if (const ConfSection* const interface = interface_of(conf, *number)) {

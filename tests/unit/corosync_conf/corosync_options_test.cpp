@@ -75,6 +75,15 @@ TEST(CorosyncLinks, TheFirstLinkCanBeReplaced) {
   EXPECT_THAT(remove_links(changed, {"1"}).error().context, HasSubstr("at least one link"));
 }
 
+TEST(CorosyncLinks, TheirRemovalRenamesNoNode) {
+  auto changed = ConfSection::parse(
+      "nodelist {\nnode {\nnodeid: 1\nring0_addr: 10.0.0.1\nring1_addr: 10.1.0.1\n}\n}\n");
+  ASSERT_TRUE(changed);
+  EXPECT_FALSE(remove_links(*changed, {"0"}));
+  ASSERT_TRUE(remove_links(*changed, {"1"}));
+  EXPECT_THAT(changed->text(), testing::Not(HasSubstr("name")));
+}
+
 TEST(CorosyncLinks, NeedAnAddressOfTheirOwnForEachNode) {
   ConfSection changed = conf();
   EXPECT_FALSE(add_link(changed, {"node1=10.1.0.1"}));
