@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Native agents in real hosts: what works, and who pays for what does not.
+#include "core/model/agent_report.h"
 #include "tests/component/executor_fixture.h"
 
 namespace mainstay {
@@ -42,7 +43,9 @@ TEST_F(NativeAgent, StartsMonitorsAndStops) {
 TEST_F(NativeAgent, HandsOnWhatAgentsSetOfTheNodesAttributes) {
   std::vector<std::string> told;
   executor_->on_attribute([&](const model::AttributeUpdate& update) {
-    told.push_back(update.name + "=" + update.value.value_or("(deleted)"));
+    if (!model::is_agent_report(update.name)) {
+      told.push_back(update.name + "=" + update.value.value_or("(deleted)"));
+    }
   });
   for (const char* action : {"start", "promote", "demote", "stop"}) {
     model::ActionRequest wanted = request("ocf:pacemaker:Stateful", "S", action);
