@@ -79,7 +79,7 @@ void run_planned_drills(const Invocation& invocation, ClusterWatch& watch, Drill
     }
     print_notice(drill_title(drill.plan) + "...");
     drill = run_drill(invocation, watch, drill.plan, options);
-    has_stopped = drill.outcome != DrillOutcome::passed;
+    has_stopped = drill.outcome == DrillOutcome::failed || drill.outcome == DrillOutcome::refused;
   }
 }
 
@@ -137,7 +137,8 @@ int run_drills(const Invocation& invocation, const std::vector<DrillTarget>& tar
     return kFailed;
   }
   ClusterWatch watch(invocation, timeout, cib_edit::procedure::kDrill);
-  run_planned_drills(invocation, watch, *report, {way, !invocation.has("no-failback")});
+  run_planned_drills(invocation, watch, *report,
+                     {way, !invocation.has("no-failback"), targets.empty()});
   const Status saved = save_drill_report(invocation, *report);
   print_notice("");
   print(drill_output(invocation, *report));

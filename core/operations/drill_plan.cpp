@@ -120,6 +120,17 @@ std::string why_no_recovery(const forecast::Situation& cluster, const DrillPlan&
              : "";
 }
 
+Strings promoted_on(const model::ClusterState& state, const Strings& nodes) {
+  Strings resources;
+  for (const auto& [service, providers] : forecast::providers_of(state)) {
+    if (service.is_promoted_role &&
+        std::ranges::find_first_of(providers, nodes) != providers.end()) {
+      resources.push_back(service.resource);
+    }
+  }
+  return resources;
+}
+
 }  // namespace
 
 Strings degradations(const forecast::Situation& cluster) {
@@ -194,6 +205,7 @@ Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget tar
   }
   plan.actions = result->actions;
   plan.fenced = result->fenced;
+  plan.fenced_primaries = promoted_on(cluster.state, plan.fenced);
   plan.obstacle = why_inapplicable(cluster, plan);
   plan.is_inapplicable = !plan.obstacle.empty();
   if (plan.obstacle.empty()) {
@@ -205,6 +217,22 @@ Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget tar
                         instance->role != model::Role::promoted &&
                         is_stopped_first(result->first_transition, plan.target);
   return plan;
+}
+
+DrillPlan limit_to_agreed(DrillPlan current, const DrillPlan& agreed) {
+  if (!current.obstacle.empty() || current.fenced != agreed.fenced) {
+    current.obstacle = formatted("the plan has changed{}. Run the drill again",
+                                 current.obstacle.empty() ? "" : ": " + current.obstacle);
+    current.is_inapplicable = false;
+  } else if (!std::ranges::includes(agreed.fenced_primaries, current.fenced_primaries)) {
+    // A database can require a restore after its primary was fenced.
+    current.obstacle = formatted(
+        "{} is now promoted on {}, which the plan did not show. To fence that node anyway, run: "
+        "mainstay drill fence {}",
+        forecast::short_list(current.fenced_primaries), current.target.node, current.target.node);
+    current.is_inapplicable = true;
+  }
+  return current;
 }
 
 std::vector<DrillTarget> drill_series(const forecast::Situation& cluster) {

@@ -13,7 +13,8 @@ struct DrillPlan {
   bool stops_resource = false;
   Strings actions = {};
   Strings fenced = {};
-  std::string obstacle = {};  ///< why the drill must not run; empty: it may
+  Strings fenced_primaries = {};  ///< the resources that are promoted on those nodes
+  std::string obstacle = {};      ///< why the drill must not run; empty: it may
   /// The obstacle is no fault of the cluster: the drill must run on another node, for example.
   bool is_inapplicable = false;
 };
@@ -26,6 +27,10 @@ Strings degradations(const forecast::Situation& cluster);
 /// or group.
 Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget target,
                              bool has_node_access);
+
+/// `current`, with an obstacle if it would do more than the administrator has confirmed in
+/// `agreed`. Earlier drills of a series move resources, and some agents do not allow their return.
+DrillPlan limit_to_agreed(DrillPlan current, const DrillPlan& agreed);
 
 /// A failure of one resource of each agent, a standby of each node that provides a service, and the
 /// fencing of each node.

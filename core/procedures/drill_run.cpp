@@ -178,7 +178,7 @@ Strings differences(const Providers& before, Providers after) {
   return lines;
 }
 
-/// Records the drill, on the condition that the cluster still allows it.
+/// Plans the drill again, and records it unless that plan has an obstacle.
 Result<DrillPlan> begin_agreed(const Invocation& invocation, const DrillPlan& agreed) {
   DrillPlan plan;
   const Status begun = apply_edits(invocation, [&](const Snapshot& at) -> Result<CibChange> {
@@ -189,12 +189,8 @@ Result<DrillPlan> begin_agreed(const Invocation& invocation, const DrillPlan& ag
     if (!plans) {
       return plans.error();
     }
-    plan = plans->front();
-    if (!plan.obstacle.empty() || plan.fenced != agreed.fenced) {
-      return fail(Errc::conflict, formatted("the plan has changed{}. Run the drill again",
-                                            plan.obstacle.empty() ? "" : ": " + plan.obstacle));
-    }
-    return operations::begin_drill(at.cib, plan.target);
+    plan = operations::limit_to_agreed(plans->front(), agreed);
+    return plan.obstacle.empty() ? operations::begin_drill(at.cib, plan.target) : CibChange{};
   });
   return begun ? Result<DrillPlan>(std::move(plan)) : begun.error();
 }
@@ -298,6 +294,10 @@ DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch, const D
   const auto plan = ready ? begin_agreed(invocation, agreed) : ready.error();
   if (!plan) {
     return {agreed, DrillOutcome::refused, plan.error().context};
+  }
+  if (!plan->obstacle.empty()) {
+    const bool is_skipped = plan->is_inapplicable && options.is_series;
+    return {*plan, is_skipped ? DrillOutcome::skipped : DrillOutcome::refused, plan->obstacle};
   }
   Providers latest = before;
   watch.on_observation = [&](const Observation& now) {

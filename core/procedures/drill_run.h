@@ -16,9 +16,10 @@ Result<std::vector<operations::DrillPlan>> plan_drills(
 struct DrillOptions {
   Way way = Way::automatic;
   bool fails_back = true;
+  bool is_series = false;  ///< A drill that no longer applies is skipped, not refused.
 };
 
-/// Plans the drill again first, and refuses it if the cluster no longer allows `agreed`.
+/// Plans the drill again first, and does not run it if the cluster no longer allows `agreed`.
 operations::DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch,
                                   const operations::DrillPlan& agreed, const DrillOptions& options);
 

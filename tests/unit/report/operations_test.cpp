@@ -158,6 +158,24 @@ TEST_F(Operations, TheSeriesCoversAgentsAndNodesAndSkipsTheLocalFencing) {
                                  "Fence node1 skipped", "Fence node2", "Fence node3"));
 }
 
+TEST_F(Operations, ADrillFencesNoPrimaryThatItsPlanDidNotShow) {
+  add("resources", test::clone("Db-clone", test::primitive("Db", "ocf:pacemaker:Stateful"))
+                       .meta({{"promotable", "true"}}));
+  add("constraints",
+      test::location("next", "Db-clone", "node2", "50").with({{"role", "Promoted"}}));
+  const DrillPlan of_replica = plan({Fault::fence, "node3"});
+  EXPECT_EQ(limit_to_agreed(plan({Fault::fence, "node3"}), of_replica).obstacle, "");
+
+  add("constraints",
+      test::location("lead", "Db-clone", "node3", "100").with({{"role", "Promoted"}}));
+  const DrillPlan of_primary = plan({Fault::fence, "node3"});
+  EXPECT_THAT(limit_to_agreed(of_primary, of_replica).obstacle,
+              HasSubstr("Db-clone is now promoted on node3"));
+  EXPECT_TRUE(limit_to_agreed(of_primary, of_replica).is_inapplicable);
+  EXPECT_EQ(limit_to_agreed(of_primary, of_primary).obstacle, "");
+  EXPECT_EQ(limit_to_agreed(of_replica, of_primary).obstacle, "");
+}
+
 TEST_F(Operations, ADrillRestoresConfigurationAndPlacement) {
   const std::string configuration = cib_edit::xml_text(cib_.root().child("configuration"));
   const forecast::Providers before = forecast::providers_of(state_);
