@@ -4,6 +4,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib/document.h"
+#include "core/model/setback.h"
 #include "core/report/plan/dependencies.h"
 #include "core/report/plan/explain.h"
 #include "core/scheduler/read/reader.h"
@@ -58,6 +59,19 @@ TEST_F(Causes, EndWithTheFailedAction) {
   EXPECT_THAT(text, HasSubstr("Root cause: A cannot run on any node: node2 is offline; node1 is "
                               "excluded because it failed with a fatal error"));
   EXPECT_THAT(text, HasSubstr("not configured"));
+}
+
+TEST_F(Causes, RecommendNoCleanupDuringAnOutage) {
+  const auto text_with = [&](test::NvPairs attributes) {
+    attributes.push_back({"fail-count-A#start_0", "INFINITY"});
+    load({primitive("A")}, {},
+         {test::node_state(1).transient(attributes), test::node_state(2, test::kShutDown)});
+    return explanation_text({explained("A")});
+  };
+  EXPECT_THAT(text_with({}), HasSubstr("migration-threshold"));
+  EXPECT_THAT(text_with({{model::outage_attribute("A"), "1"}}),
+              AllOf(HasSubstr("node1 has an outage that affects A"), Not(HasSubstr("cleanup")),
+                    Not(HasSubstr("migration-threshold"))));
 }
 
 TEST_F(Causes, ReachAClone) {
