@@ -38,16 +38,21 @@ class Divergence:
         return self.differs_only_in() and self.ours == ours and self.theirs in theirs
 
 
+def refuses_early(d: Divergence, code: int) -> bool:
+    """Whether the plugin refuses a value with this exit code before anything has started, and the script answers differently."""
+    return ((d.is_of("validate-all") or not d.has_started and not d.is_of("probe", "stop"))
+            and d.answers(code, FAILED, BAD_ARGUMENTS, NOT_INSTALLED, NOT_RUNNING, *([OK] if d.is_of("validate-all") else [])))
+
+
 COMMON = [
     Difference("a probe reports \"not running\" and a stop succeeds",
                lambda d: not d.has_started and d.is_of("probe", "monitor", "stop")
                and d.answers(OK if d.is_of("stop") else NOT_RUNNING, FAILED, BAD_ARGUMENTS, NOT_INSTALLED, NOT_CONFIGURED)),
     Difference("An action with an invalid value returns exit code 6",
-               lambda d: (d.is_of("validate-all") or not d.has_started and not d.is_of("probe", "stop"))
-               and d.answers(NOT_CONFIGURED, FAILED, BAD_ARGUMENTS, NOT_INSTALLED, NOT_RUNNING,
-                             *([OK] if d.is_of("validate-all") else []))),
+               lambda d: refuses_early(d, NOT_CONFIGURED)),
     Difference("If the cause of an error can differ between nodes, the exit code is not 6",
-               lambda d: d.answers(BAD_ARGUMENTS, NOT_CONFIGURED) or d.has("configuration broken") and d.answers(FAILED, NOT_CONFIGURED)),
+               lambda d: d.answers(BAD_ARGUMENTS, NOT_CONFIGURED) or d.has("configuration broken") and d.answers(FAILED, NOT_CONFIGURED)
+               or "not a known routing table" in d.reason and refuses_early(d, BAD_ARGUMENTS)),
 ]
 
 
