@@ -2,6 +2,7 @@
 #include "core/cib_edit/history.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string_view>
 
@@ -16,6 +17,7 @@
 #include "core/cib_edit/offline_nodes.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/model/operation_codes.h"
+#include "core/scheduler/read/reader.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -70,14 +72,31 @@ void remove_all(cib::Change& change, const std::string& path) {
   change.push_back(edit);
 }
 
+/// By node, the managed resources that run there and are not failed.
+std::map<std::string, Names> running_resources(const cib::Document& cib) {
+  std::map<std::string, Names> running;
+  const auto state = scheduler::read_cluster_state(cib.root(), LocalTime{});
+  if (!state) {
+    return running;
+  }
+  for (const model::Resource& resource : state->resources) {
+    if (resource.managed && !resource.failed && resource.running_on.size() == 1) {
+      running[state->nodes[static_cast<std::size_t>(resource.running_on[0])].name].insert(
+          resource.base);
+    }
+  }
+  return running;
+}
+
 class NodeCleaner {
  public:
   NodeCleaner(cib::Change& change, const pugi::xml_node& node_state, const Failures& which,
-              Forget what)
+              Forget what, const Names& running)
       : change_(change),
         state_(node_state),
         which_(which),
         what_(what),
+        running_(running),
         path_(std::string("/cib/status/node_state[@id='") + node_state.attribute("id").value() +
               "']") {}
 
@@ -131,15 +150,24 @@ class NodeCleaner {
                          Duration(op.attribute("interval").as_llong()));
   }
 
+  /// Whether the cluster has started the resource here again. It would appear as stopped during a
+  /// probe. Any other resource may have been repaired or started by hand.
+  bool has_recovered(const pugi::xml_node& history, const pugi::xml_node& failure) const {
+    const std::string id = history.attribute("id").value();
+    const pugi::xml_node last = history.find_child_by_attribute("id", (id + "_last_0").c_str());
+    const auto last_call = last.attribute("call-id").as_llong();
+    return running_.contains(without_instance(id)) && is_failure_record(failure) &&
+           (last_call < 0 || failure.attribute("call-id").as_llong() <= last_call);
+  }
+
   void clean_history(const pugi::xml_node& history) {
     const std::string path =
         history_path() + "//lrm_resource[@id='" + history.attribute("id").value() + "']";
     const auto operations = history.children("lrm_rsc_op");
-    // After any failure, the resource may have been repaired or started by hand, so it is probed.
-    const bool has_failed = std::any_of(operations.begin(), operations.end(), [&](const auto& op) {
-      return is_meant(op) && is_failure(op);
-    });
-    if (what_ == Forget::all || has_failed) {
+    const auto needs_probe = [&](const pugi::xml_node& op) {
+      return is_meant(op) && is_failure(op) && !has_recovered(history, op);
+    };
+    if (what_ == Forget::all || std::any_of(operations.begin(), operations.end(), needs_probe)) {
       remove_all(change_, path);
       return;
     }
@@ -154,6 +182,7 @@ class NodeCleaner {
   pugi::xml_node state_;
   const Failures& which_;
   Forget what_;
+  const Names& running_;
   std::string path_;
 };
 
@@ -226,13 +255,14 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
     return no_such_node(node);
   }
   CibChange change;
+  auto running = what == Forget::failures ? running_resources(cib) : std::map<std::string, Names>();
   for (const pugi::xml_node state : cib.root().child("status").children("node_state")) {
     const std::string uname = state.attribute("uname").value();
     if (!node.empty() && node != uname) {
       continue;
     }
-    const Strings kept =
-        NodeCleaner(change.edits, state, which, what).clean(wanted, resource.empty());
+    const Strings kept = NodeCleaner(change.edits, state, which, what, running[uname])
+                             .clean(wanted, resource.empty());
     report_cleanup(change, uname, wanted, kept);
   }
   if (resource.empty()) {

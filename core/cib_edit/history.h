@@ -24,7 +24,7 @@ struct Failures {
 Result<Failures> parse_failures(const Strings& words);
 
 enum class Forget {
-  failures,  ///< fail counts, and each history that has a failure
+  failures,  ///< fail counts and failures; a resource that does not run again is probed
   all,       ///< the whole history: everything is probed again
 };
 

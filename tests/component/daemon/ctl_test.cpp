@@ -257,6 +257,24 @@ TEST_F(Operator, CleansAFailureUp) {
   EXPECT_THAT(type("status --full"), Not(HasSubstr("fail-count")));
 }
 
+TEST_F(Operator, ACleanupLeavesARecoveredResourceStarted) {
+  const auto recover = [&] {
+    std::filesystem::remove(path("D1.state"));
+    while (run("status --full").text.find("fail-count=1") == std::string::npos) {
+    }
+    type("status wait 60");
+  };
+  type(dummy("D1", "100ms"));
+  recover();
+  type("resource cleanup D1");
+  // Until a probe had ended, the next command would find the resource stopped.
+  EXPECT_THAT(type("cib"), HasSubstr("operation=\"start\""));
+  recover();
+  type("property set maintenance-mode=true");
+  type("resource cleanup D1");
+  EXPECT_THAT(type("cib"), Not(HasSubstr("operation=\"start\"")));
+}
+
 TEST_F(Operator, ACleanupFindsAResourceThatWasStartedByHand) {
   const std::string state = path("missing/D1.state");
   run("resource create D1 ocf:heartbeat:Dummy state=" + state + " --force --wait=60");
