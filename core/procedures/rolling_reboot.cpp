@@ -172,7 +172,7 @@ class Rebooter {
   }
 
   /// A resumed run may find that the cluster has changed since the node was drained.
-  Result<bool> order_reboot(const Observation& now, const RebootRecord& record) {
+  Result<bool> order_reboot(const Observation& now, const RebootRecord& record, int& failures) {
     Result<bool> is_ready = is_drained(now, record);
     if (!is_ready || !*is_ready) {
       return is_ready;
@@ -183,14 +183,17 @@ class Rebooter {
       is_going_down_ = true;
     }
     const auto ordered = run_on_node(record.node, {"reboot", {record.boot_id}}, way_);
-    // A node that another process has rebooted may close the connection.
-    if (!ordered && (is_going_down_ || ordered.error().code != Errc::unavailable)) {
+    // A node that another process has rebooted may close the connection, or fail in any way at the
+    // end of its shutdown. So only a second error counts.
+    if (!ordered &&
+        (is_going_down_ || (ordered.error().code != Errc::unavailable && ++failures > 1))) {
       return ordered.error();
     }
     return ordered.has_value();
   }
 
   Status reboot(const RebootRecord& record) {
+    int failed_orders = 0;
     bool is_ordered = false;
     bool has_booted = false;
     TimePoint next_poll;
@@ -202,7 +205,7 @@ class Rebooter {
             if (has_booted) {
               std::ignore = run_on_node(record.node, {"start"}, way_);  // The timeout reports it.
             } else if (boot_id && !is_ordered) {
-              const Result<bool> ordered = order_reboot(now, record);
+              const Result<bool> ordered = order_reboot(now, record, failed_orders);
               if (!ordered) {
                 return ordered;
               }

@@ -10,6 +10,7 @@ from harness import web_cluster
 
 COMMAND = "mainstay cluster rolling-reboot"
 LONGEST_GAP_S = 5
+FAILS_ONCE = "/usr/local/sbin/systemd-run"
 
 
 def pass_reboot(lab, admin, node, while_off=lambda: None):
@@ -52,6 +53,8 @@ def test_interruption_and_resumption(lab, admin):
     before = web_cluster.configuration(admin, "node1")
 
     admin.chapter("The process is killed while node2 is down")
+    # The first order to reboot fails, as on a node that is already at the end of its shutdown.
+    admin.type("node2", f"printf '#!/bin/sh\\nrm $0; exit 1\\n' >{FAILS_ONCE} && chmod +x {FAILS_ONCE}")
     admin.type("node1", f"systemd-run --unit=first {COMMAND} --yes")
 
     def kill():
@@ -61,6 +64,7 @@ def test_interruption_and_resumption(lab, admin):
         assert {each["node"]: each["stage"] for each in nodes} == {"node2": "rebooting", "node1": "pending", "node3": "pending"}
 
     pass_reboot(lab, admin, "node2", kill)
+    admin.type("node2", f"test ! -e {FAILS_ONCE}")
 
     admin.chapter("node3 resumes, reboots itself last, and node1 finishes the work")
     admin.type("node3", f"systemd-run --unit=second {COMMAND} --resume")
