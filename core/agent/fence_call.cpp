@@ -178,6 +178,9 @@ std::optional<ActionResult> result_without_agent(const AgentCall& call, const Ag
         after->second == "reboot" ? reboot_is_off_and_on(call, info) : switches_power(info);
     return is_off ? std::nullopt : std::optional(ActionResult::ok());
   }
+  if (call.meta.contains(kMustRestartMeta) && renamed_fence_action(call, info) == "off") {
+    return excluded("the device would leave this node off, and no other node can power it on");
+  }
   if (call.meta.contains(kExpectsOffMeta) &&
       (!has_action(info, "status") || !reboot_is_off_and_on(call, info) ||
        call.parameters.contains("pcmk_status_action"))) {

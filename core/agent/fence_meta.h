@@ -18,6 +18,8 @@ inline constexpr const char* kDefersPowerOnMeta = "fence_defers_power_on";
 /// Set on the "on" that completes a reboot. The value is the action before it: "off" or "reboot".
 /// The agent's metadata decides whether it is run.
 inline constexpr const char* kCompletesRebootMeta = "fence_completes_reboot";
+/// Set when a node fences itself to recover. No node would power it on afterwards.
+inline constexpr const char* kMustRestartMeta = "fence_must_restart";
 /// Set on a "status" that succeeds only if the target is off.
 inline constexpr const char* kExpectsOffMeta = "fence_expects_off";
 

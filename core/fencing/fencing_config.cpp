@@ -133,8 +133,8 @@ std::optional<Device> watchdog_of(const cib::Document& document, const ClusterSt
   auto feeds = cib::transient_attribute(document, target, kWatchdogAttribute);
   // A node that this cluster has not seen has no transient attributes.
   const int index = state.find_node(target);
-  if (!feeds && state.options.have_quorum && index >= 0 &&
-      !state.nodes[static_cast<std::size_t>(index)].online) {
+  const bool is_online = index >= 0 && state.nodes[static_cast<std::size_t>(index)].online;
+  if (!feeds && state.options.have_quorum && index >= 0 && !is_online) {
     feeds = recorded_watchdog(document, target);
   }
   const auto reset = cib::parse_duration(feeds.value_or(""));
@@ -147,6 +147,7 @@ std::optional<Device> watchdog_of(const cib::Document& document, const ClusterSt
                                {"pcmk_action_limit", "-1"},
                                {"pcmk_delay_base", std::to_string(wait.count()) + "ms"}},
                 .kind = DeviceKind::watchdog};
+  device.runs_on_target = is_online;
   for (const model::NodeState& node : state.nodes) {
     if (node.type == model::NodeType::member && (node.online || places == Places::all) &&
         node.name != target) {

@@ -288,7 +288,7 @@ class Run {
                   world_.administrator.restricts_resources() ||
                   (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
         });
-    // No node fences itself.
+    // A node that is alone may be unable to fence itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
     // An added node may never have received the configuration.
     const bool has_configuration =

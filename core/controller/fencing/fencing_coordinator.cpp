@@ -30,6 +30,10 @@ std::size_t attempts_allowed(const cib::Document& cib) {
   return value == 0 ? kMaxAttempts : value;
 }
 
+bool ignores_quorum(const cib::Document& cib) {
+  return cib::cluster_option(cib, "no-quorum-policy") == "ignore";
+}
+
 /// The last failures of that target in a row.
 std::size_t failures_of(const std::vector<fencing::PastFencing>& past, const std::string& target) {
   const auto success = std::find_if(past.rbegin(), past.rend(), [&](const auto& entry) {
@@ -94,8 +98,7 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
         return members.contains(host.id) || replica.nodes().down().contains(host.id);
       });
   // Without quorum here, nodes that were down may have returned and formed a quorum elsewhere.
-  const bool may_act =
-      view.quorate || cib::cluster_option(node_.cib(), "no-quorum-policy") == "ignore";
+  const bool may_act = view.quorate || ignores_quorum(node_.cib());
   const bool is_only_partition =
       (may_act && others_are_down(view, members, replica.nodes().down())) ||
       (view.quorate && (!view.quorum.two_node || members.size() > 1) &&
@@ -181,7 +184,7 @@ void FencingCoordinator::request(const std::string& id, const model::GraphAction
                             .origin = node_.self().name});
 }
 
-/// A node that is alone coordinates its own fencing, and finds no executor.
+/// A node that is alone coordinates its own fencing.
 bool FencingCoordinator::coordinates(const std::string& target) const {
   const std::vector<std::uint32_t>& seniority = node_.nodes().seniority();
   const auto first = std::find_if(seniority.begin(), seniority.end(),
@@ -210,6 +213,17 @@ void FencingCoordinator::advance() {
   begin_due_steps();
 }
 
+/// A node that switches itself off cannot confirm that, so every other member is preferred. The
+/// cluster ends the services of its last node only if the reboot recovers them.
+bool FencingCoordinator::may_run_on_target(const fencing::Fencing& fencing) const {
+  const bool is_alone = node_.nodes().seniority().size() == 1;
+  if (fencing.client != kCluster) {
+    return node_.supports(Feature::operator_fencing) && (is_alone || fencing.action == "on");
+  }
+  return is_alone && fencing.action == "reboot" &&
+         (regains_quorum_alone(node_.view()) || ignores_quorum(node_.cib()));
+}
+
 Result<fencing::FencingConfig> FencingCoordinator::config_for(
     const fencing::Fencing& fencing) const {
   const bool unfences = fencing.action == "on" && fencing.client == kCluster;
@@ -228,13 +242,9 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
     if (config->by_operator) {
       config->delay = Duration{0};  // an operator has decided who is to survive
     }
-    if (config->by_operator && node_.supports(Feature::operator_fencing)) {
-      config->runs_automatic_on = true;
-      // A node that switches itself off cannot confirm that, so every other member is preferred.
-      if (!config->is_target_remote &&
-          (fencing.action == "on" || node_.nodes().seniority().size() == 1)) {
-        fencing::add_target_as_executor(*config, fencing.target);
-      }
+    config->runs_automatic_on = config->by_operator && node_.supports(Feature::operator_fencing);
+    if (!config->is_target_remote && may_run_on_target(fencing)) {
+      fencing::add_target_as_executor(*config, fencing.target);
     }
   }
   return config;
@@ -435,6 +445,9 @@ model::ActionRequest FencingCoordinator::request_for(const fencing::Fencing& fen
       fencing::as_on_node(device, self), fencing.target, attempt.action, attempt.timeout);
   if (fencing.target == self) {
     request.meta[agent::kOnTargetMeta] = "true";
+    if (fencing.client == kCluster && fencing.action == "reboot") {
+      request.meta[agent::kMustRestartMeta] = "true";
+    }
   }
   for (const model::Node& node : node_.view().configured) {
     if (node_.name_of(node.id) == fencing.target) {

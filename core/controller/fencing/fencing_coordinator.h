@@ -72,6 +72,7 @@ class FencingCoordinator {
 
   std::string circumstances() const;
   bool coordinates(const std::string& target) const;
+  bool may_run_on_target(const fencing::Fencing& fencing) const;
   Result<fencing::FencingConfig> config_for(const fencing::Fencing& fencing) const;
   void coordinate(const fencing::Fencing& fencing);
   void complete_reboot(const fencing::Fencing& reboot);

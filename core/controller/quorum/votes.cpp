@@ -21,6 +21,11 @@ bool survivor_acknowledges(const model::View& view) {
   return view.quorum.wait_for_all && view.configured.size() == 2;
 }
 
+bool regains_quorum_alone(const model::View& view) {
+  return view.configured.size() <= 1 ||
+         (view.quorate && !view.quorum.wait_for_all && !view.quorum.shrinks);
+}
+
 bool others_are_down(const model::View& view, const NodeIds& members, const NodeIds& down) {
   return std::all_of(view.configured.begin(), view.configured.end(), [&](const model::Node& node) {
     return members.contains(node.id) || down.contains(node.id);

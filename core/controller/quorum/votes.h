@@ -22,6 +22,9 @@ bool is_majority(const model::View& view, const NodeIds& nodes);
 /// has all acknowledged changes.
 bool survivor_acknowledges(const model::View& view);
 
+/// For a node that is alone: whether it has quorum again after a reboot, without any other node.
+bool regains_quorum_alone(const model::View& view);
+
 /// Whether every configured node is one of the `members` or is `down`.
 bool others_are_down(const model::View& view, const NodeIds& members, const NodeIds& down);
 

@@ -13,6 +13,9 @@ from harness.process import poll
 
 VIP = "192.168.56.10"
 TYPED = "tYpEdOnCe"  # a password on a command line
+# ocf:heartbeat:stubborn fails to stop while /run/stubborn exists.
+INSTALL_STUBBORN = (r"cd /usr/lib/ocf/resource.d/heartbeat && sed 's,^dummy_stop() {,&\n  test ! -e /run/stubborn || exit 1,' "
+                    "Dummy >stubborn && chmod +x stubborn")
 
 
 def started(resource, node):
@@ -111,10 +114,8 @@ class Story:
     def failed_stop(self):
         self.admin.chapter("A resource cannot be stopped: its host is switched off, though it is there")
         before = len(self.bmcs.switched)
-        agent = "/usr/lib/ocf/resource.d/heartbeat/stubborn"
         for node in self.lab.hosts:
-            self.admin.type(node, r"sed 's,^dummy_stop() {,&\n  test ! -e /run/stubborn || exit 1,' "
-                                  f"/usr/lib/ocf/resource.d/heartbeat/Dummy >{agent} && chmod +x {agent}")
+            self.admin.type(node, INSTALL_STUBBORN)
         self.admin.type("node1", "touch /run/stubborn")
         self.admin.type("node1", "mainstay resource create Stubborn ocf:heartbeat:stubborn")
         self.admin.type("node1", "mainstay constraint location Stubborn prefers node1=100")

@@ -93,6 +93,9 @@ AgentRun run_fence_agent(World& world, Node& node, const model::ActionRequest& r
     return query_power(world, node, request);
   }
   const bool switches = action == "on" || action == "off" || action == "reboot";
+  if (switches && request.meta.contains(agent::kMustRestartMeta)) {
+    return {model::kOcfErrUnimplemented, Duration{1}};  // No simulated device cycles the power.
+  }
   const Duration took = world.random.milliseconds(20, switches ? 2'000 : 100);
   if (node.suffers(Fault::device_hang, device)) {
     return AgentRun::failed(model::OperationStatus::timed_out, model::kOcfErrGeneric,

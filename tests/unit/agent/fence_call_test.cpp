@@ -112,6 +112,16 @@ TEST(FenceCall, ARebootIsWholeUnlessAnOnFollows) {
   EXPECT_EQ(outcome(library_agent(), {}, "reboot", {}), "reboot");
 }
 
+TEST(FenceCall, ANodeThatMustRestartNeverSwitchesItselfOff) {
+  const Values meta = {{kMustRestartMeta, "true"}, {kDefersPowerOnMeta, "true"}};
+  EXPECT_EQ(outcome(library_agent("cycle"), {}, "reboot", meta), "reboot");
+  EXPECT_EQ(outcome(library_agent(), {}, "reboot", meta), "(fails)");
+  EXPECT_EQ(outcome(library_agent("cycle"), {}, "off", meta), "(fails)");
+  EXPECT_EQ(outcome(library_agent("cycle"), {{"pcmk_reboot_action", "off"}}, "reboot", meta),
+            "(fails)");
+  EXPECT_EQ(outcome(with_actions({{.name = "off"}}), {}, "reboot", meta), "(fails)");
+}
+
 TEST(FenceCall, TheTargetRunsItsOwnOn) {
   const AgentInfo info = with_actions({{.name = "on", .on_target = true}});
   EXPECT_EQ(outcome(info, {}, "on", {{kOnTargetMeta, "true"}}), "on");
