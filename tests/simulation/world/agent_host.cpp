@@ -16,6 +16,7 @@ model::ActionRequest request_of(const executor::RunFrame& frame) {
   request.resource = frame.resource;
   request.agent = {frame.standard, frame.provider, frame.type};
   request.action = frame.action;
+  request.parameters = {frame.parameters.begin(), frame.parameters.end()};
   for (const auto& [name, value] : frame.meta) {
     request.meta[name] = value;
   }

@@ -9,6 +9,11 @@
 namespace mainstay::simulation {
 namespace {
 
+bool cycles_power(const model::ActionRequest& request) {
+  const auto method = request.parameters.find("method");
+  return method != request.parameters.end() && method->second == "cycle";
+}
+
 void switch_device(World& world, Node& target, const model::ActionRequest& request,
                    bool has_quorum) {
   const std::string& device = request.meta.at(agent::kDeviceMeta);
@@ -20,7 +25,8 @@ void switch_device(World& world, Node& target, const model::ActionRequest& reque
     target.switched_off.insert(device);
     target.update_power();
   }
-  const bool stays_off = is_fabric || request.meta.contains(agent::kDefersPowerOnMeta);
+  const bool stays_off =
+      is_fabric || (request.meta.contains(agent::kDefersPowerOnMeta) && !cycles_power(request));
   if (request.action == "on" || (request.action == "reboot" && !stays_off)) {
     target.switched_off.erase(device);
     target.update_power();
@@ -93,8 +99,8 @@ AgentRun run_fence_agent(World& world, Node& node, const model::ActionRequest& r
     return query_power(world, node, request);
   }
   const bool switches = action == "on" || action == "off" || action == "reboot";
-  if (switches && request.meta.contains(agent::kMustRestartMeta)) {
-    return {model::kOcfErrUnimplemented, Duration{1}};  // No simulated device cycles the power.
+  if (switches && request.meta.contains(agent::kMustRestartMeta) && !cycles_power(request)) {
+    return {model::kOcfErrUnimplemented, Duration{1}};
   }
   const Duration took = world.random.milliseconds(20, switches ? 2'000 : 100);
   if (node.suffers(Fault::device_hang, device)) {
