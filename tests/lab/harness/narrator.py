@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tells a story of commands and answers while it happens, and checks it: what an administrator types, what comes back."""
 
+import contextlib
 import os
 import re
 import sys
@@ -71,11 +72,12 @@ class Narrator:
         for name, host in self.lab.hosts.items():
             path = f"{folder}/{name}.journal"
             with open(path, "w", encoding="utf-8") as file:
-                if host.pid is not None:
-                    file.write(host.run("journalctl -o short-precise --no-hostname", check=False).out)
-                    if shown:
-                        last = host.run(f"journalctl -o short-precise --no-hostname -u mainstayd -n {shown}", check=False)
-                        print(f"-- the end of mainstayd's journal on {name}:\n{last.out}", flush=True)
+                with contextlib.suppress(LabError):  # The host may be fenced meanwhile.
+                    if host.pid is not None:
+                        file.write(host.run("journalctl -o short-precise --no-hostname", check=False).out)
+                        if shown:
+                            last = host.run(f"journalctl -o short-precise --no-hostname -u mainstayd -n {shown}", check=False)
+                            print(f"-- the end of mainstayd's journal on {name}:\n{last.out}", flush=True)
                 file.write("\n--- console ---\n" + host.console_tail(1000))
             print(f"-- journal of {name}: {path}", flush=True)
 
