@@ -30,11 +30,12 @@ class Stack:
     writers: tuple = PAIR
     shares_disk: bool = True
     page: str = ""
+    slow_stops: tuple = ()  # these take an emulated processor most of the timeout that their agents suggest
 
 
 STACKS = {
     "drbd": Stack(("Set up DRBD",), directory="/var/www/html", shares_disk=False, page="http://192.168.56.10/data/ledger"),
-    "nfs": Stack(("LVM and NFS",), directory="/mnt", others=("client1",), writers=("client1",)),
+    "nfs": Stack(("LVM and NFS",), directory="/mnt", others=("client1",), writers=("client1",), slow_stops=("NFS",)),
     "scsi": Stack(("SCSI reservations on iSCSI",), fencing="disk", others=("storage",)),
     "sbd": Stack(("SBD fencing", "File system on a shared disk"), fencing="reset"),
     "watchdog": Stack(("Watchdog fencing", "File system on a shared disk"), fencing="reset", nodes=(*PAIR, "node3")),
@@ -70,6 +71,8 @@ class Trial:
             for hosts, script in how_to.blocks("storage", section):
                 with ThreadPoolExecutor() as workers:
                     list(workers.map(lambda host, script=script: self.type(host, script), hosts))
+        for resource in self.stack.slow_stops:
+            self.type(SURVIVOR, f"mainstay resource update {resource} op stop timeout=120s")
         if self.stack.group:
             self.type(SURVIVOR, f"mainstay constraint location {self.stack.group} prefers {VICTIM}=INFINITY {SURVIVOR}=1000")
         self.await_normal()
