@@ -83,6 +83,7 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
     fenced.push_back(fencing.target);
   }
   Strings absent;
+  Strings pending;
   Strings standby;
   Strings maintenance;
   std::size_t all = 0;
@@ -93,6 +94,8 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
     ++all;
     if (node.online && node.absent) {
       absent.push_back(node.name);
+    } else if (node.online && node.pending) {
+      pending.push_back(node.name);
     }
     if (!node.online) {
       missing.push_back(node.name);
@@ -102,8 +105,9 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
       standby.push_back(node.name);
     }
   }
-  std::string text = formatted("{} of {} node{} online", all - missing.size() - absent.size(), all,
-                               all == 1 ? "" : "s");
+  std::string text =
+      formatted("{} of {} node{} online", all - missing.size() - absent.size() - pending.size(),
+                all, all == 1 ? "" : "s");
   if (!fenced.empty()) {
     text += formatted("; {} {} being fenced", listed(fenced), is_or_are(fenced));
   } else if (!missing.empty()) {
@@ -111,6 +115,9 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
   }
   if (!absent.empty()) {
     text += formatted("; {} {} unreachable", listed(absent), is_or_are(absent));
+  }
+  if (!pending.empty()) {
+    text += formatted("; {} {} pending", listed(pending), is_or_are(pending));
   }
   if (!standby.empty()) {
     text += formatted("; {} {} in standby", listed(standby), is_or_are(standby));

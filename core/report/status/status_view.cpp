@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/report/status/status_view.h"
 
+#include <algorithm>
+#include <string>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -154,6 +156,20 @@ void forget_state(model::ClusterState& state) {
   state.failed_operations.clear();
 }
 
+/// In maintenance, the CIB keeps a node online for as long as its corosync runs.
+void mark_nodes_without_daemon(StatusView& view) {
+  for (model::NodeState& node : view.state.nodes) {
+    const auto is_node = [&node](const model::Member& member) {
+      return member.name == node.name || std::to_string(member.id) == node.id;
+    };
+    if (node.type == model::NodeType::member && node.online && !node.pending &&
+        (node.maintenance || view.state.options.maintenance_mode) &&
+        std::ranges::none_of(view.cluster.view.members, is_node)) {
+      node.absent = true;
+    }
+  }
+}
+
 /// The notices of agents about working resources (ActionContext::set_notice), and their outages.
 void add_agents_notices(StatusView& view) {
   constexpr std::string_view kPrefix = "notice-";
@@ -202,6 +218,8 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
   view.now = now.utc;
   if (view.is_joining()) {
     forget_state(view.state);
+  } else if (!cluster.view.members.empty()) {
+    mark_nodes_without_daemon(view);
   }
   view.cluster_name = cib_edit::property(cib, "cluster-name");
   view.version = cib.version().text();

@@ -51,6 +51,13 @@ TEST(Verdict, SaysThatAllIsWell) {
   EXPECT_EQ(output.text, "1 resource running. 2 of 2 nodes online.");
 }
 
+TEST(Verdict, DoesNotCountANodeWithoutItsDaemonAsOnline) {
+  Cluster cluster;
+  cluster.node2 = {"true", "offline", "down", "down"};
+  cluster.options = {};
+  EXPECT_THAT(health_of(cluster).text, HasSubstr("1 of 2 nodes online; node2 is pending."));
+}
+
 TEST(Verdict, DoesNotCountAnAbsentNodeAsOnline) {
   const test::Element absent =
       test::node_state(2).with({{"mainstay-absent", "true"}}).transient({{"maintenance", "true"}});
