@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <map>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/create_resource.h"
 #include "core/cib_edit/instance_limits.h"
+#include "core/cib_edit/promotion_hazards.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/cib_edit/shared_addresses.h"
 
@@ -148,12 +150,8 @@ bool is_vital(const Definition& resource) {
 
 /// The script sets the role and the durability of a replicated server once, after its own start.
 bool has_supervisor(const Definition& resource) {
-  const pugi::xml_node clone = outermost(resource.element);
-  const bool is_promotable =
-      clone.name() == std::string_view("master") ||
-      cib::parse_boolean(nvpair_value(clone, "meta_attributes", "promotable")).value_or(false);
   const std::string binary = resource.parameter("binary");
-  return is_promotable &&
+  return is_in_promotable_clone(resource.element) &&
          (binary.empty() || binary.ends_with("safe") || binary.ends_with("safe_mysqld"));
 }
 
@@ -263,6 +261,7 @@ Strings hazards(const cib::Document& cib) {
   find_fence_addresses(found, resources);
   find_short_timeouts(found, cib, resources);
   check_quorum_policy(found, cib, resources);
+  std::ranges::move(promotion_hazards(cib), std::back_inserter(found));
   for (const std::string& count : excessive_counts(cib)) {
     found.push_back(formatted(
         "a count is too high, so commands refuse to set or push it: {}. Use a smaller value",

@@ -87,6 +87,7 @@ WARNING_SOURCES = {
     "cib/value_kind.cpp": ("complaint_about",),
     "cib_edit/shared_addresses.cpp": (),
     "cib_edit/hazards.cpp": (),
+    "cib_edit/promotion_hazards.cpp": (),
     "client/node_hazards.cpp": ("node_hazards", "adopted_addresses"),
     "scheduler/act/contradictions.cpp": ("text",),
     "scheduler/read/bundles.cpp": ("fault_of_bundle",),

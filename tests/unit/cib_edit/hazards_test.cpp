@@ -85,6 +85,48 @@ TEST(Hazards, ACountOverTheLimit) {
               ElementsAre(HasSubstr("clone-max=10001 of 'C'")));
 }
 
+test::Element promotable(const test::NvPairs& meta = {}) {
+  return test::clone("DB-clone", test::primitive("DB").meta(meta)).meta({{"promotable", "true"}});
+}
+
+TEST(Hazards, LiveMigrationOfAPromotableClone) {
+  EXPECT_THAT(hazards_of({promotable({{"allow-migrate", "yes"}})}),
+              ElementsAre(HasSubstr("'DB-clone' allows live migration")));
+  test::Cib cib{.resources = {promotable()},
+                .sections = {test::rsc_defaults({{"allow-migrate", "true"}})}};
+  EXPECT_THAT(hazards(cib.document()), ElementsAre(HasSubstr("live migration")));
+  cib.resources = {promotable({{"allow-migrate", "false"}}),
+                   test::clone("C", test::primitive("A"))};
+  EXPECT_THAT(hazards(cib.document()), IsEmpty());
+}
+
+TEST(Hazards, ColocationWithTheUnpromotedRole) {
+  const auto with = [](const char* role, const char* score) {
+    return hazards(test::Cib{.resources = {promotable(), test::primitive("A")},
+                             .constraints = {test::colocation("near", "A", "DB-clone", score)
+                                                 .with({{"with-rsc-role", role}})}}
+                       .document());
+  };
+  EXPECT_THAT(with("Unpromoted", "INFINITY"), ElementsAre(HasSubstr("constraint 'near'")));
+  EXPECT_THAT(with("Slave", "50"), ElementsAre(HasSubstr("constraint 'near'")));
+  EXPECT_THAT(with("Unpromoted", "-INFINITY"), IsEmpty());
+  EXPECT_THAT(with("Promoted", "INFINITY"), IsEmpty());
+}
+
+TEST(Hazards, MovablePredecessorOfAPromotableClone) {
+  test::Cib cib{.resources = {promotable(), test::group("G", {test::primitive("A")}),
+                              test::clone("C", test::primitive("B"))},
+                .constraints = {test::order("first", "G", "DB-clone")}};
+  EXPECT_THAT(hazards(cib.document()), ElementsAre(HasSubstr("resource 'G' has no stickiness")));
+  cib.sections = {test::rsc_defaults({{"resource-stickiness", "1"}})};
+  EXPECT_THAT(hazards(cib.document()), IsEmpty());
+  cib.sections = {};
+  cib.constraints = {test::order("cloned", "C", "DB-clone"),
+                     test::order("promotes", "G", "DB-clone", "start", "promote"),
+                     test::order("optional", "G", "DB-clone").with({{"kind", "Optional"}})};
+  EXPECT_THAT(hazards(cib.document()), IsEmpty());
+}
+
 TEST(Hazards, IgnoredQuorum) {
   test::Cib cib{.properties = {{"no-quorum-policy", "ignore"}}, .nodes = test::nodes(2)};
   EXPECT_THAT(hazards(cib.document()), IsEmpty());
