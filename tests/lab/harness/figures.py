@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The measured figures of a run, beside their goals and beside what Pacemaker took on such a lab."""
+"""The measured figures of a run, beside their goals."""
 
 from dataclasses import dataclass
 
@@ -12,7 +12,6 @@ class Figure:
     value: float
     goal: float | None
     unit: str
-    peer: str
     note: str
 
     @property
@@ -28,22 +27,23 @@ class Figures:
     def __init__(self):
         self._figures = []
 
-    def add(self, what, value, goal, unit="s", peer="", note=""):
-        self._figures.append(Figure(what, value, goal, unit, peer, note))
+    def add(self, what, value, goal, unit="s", note=""):
+        self._figures.append(Figure(what, value, goal, unit, note))
 
     def table(self):
-        rows = [("measurement", "result", "goal", "", "Pacemaker", "")]
+        rows = [("measurement", "result", "goal", "", "")]
         for figure in self._figures:
             goal = "" if figure.goal is None else f"<= {figure.goal:g} {figure.unit}"
             rows.append((figure.what, f"{figure.value:.{2 if figure.unit == 's' else 1}f} {figure.unit}", goal,
-                         figure.verdict, figure.peer, figure.note))
-        widths = [max(len(row[column]) for row in rows) for column in range(6)]
+                         figure.verdict, figure.note))
+        widths = [max(len(row[column]) for row in rows) for column in range(5)]
         lines = ["  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows]
         missed = sum(figure.verdict == "MISSED" for figure in self._figures)
         judged = sum(figure.goal is not None for figure in self._figures)
         lines.insert(1, "-" * max(len(line) for line in lines))
         return "\n".join(["", *lines, "", f"{judged - missed} of {judged} goals met. Downtime is the longest time "
-                          "without a response to a client that sends a request every 5 ms."])
+                          "without a response to a client that sends a request every 5 ms.",
+                          "docs/performance.md compares these times with those of Pacemaker."])
 
 
 def resident_megabytes(host):

@@ -96,22 +96,22 @@ class Story:
     def planned_move(self):
         self.admin.chapter("4. Planned move")
         gap = self.gap_of("node1", "mainstay node standby node1", to="node2")
-        self.figures.add("planned move (node standby)", gap, 0.5, peer="2.5 - 2.8 s")
+        self.figures.add("planned move (node standby)", gap, 0.5)
         self.admin.type_until("node1", "mainstay status", expect=(
             r"\* Node node1: standby", r"\* Online: \[ node2 \]", started("VIP", "node2"), started("Web", "node2")))
         self.admin.say("node1 leaves standby; without stickiness the resources return to it")
         gap = self.gap_of("node1", "mainstay node unstandby node1", to="node1")
-        self.figures.add("planned move (back to the preferred node)", gap, 0.5, peer="2.5 - 2.8 s")
+        self.figures.add("planned move (back to the preferred node)", gap, 0.5)
         self.admin.say("if their stickiness exceeds the preference for node1, the resources stay on node2 until they are moved")
         self.silent("node1", "mainstay resource update VIP meta resource-stickiness=100")
         gap = self.gap_of("node1", "mainstay node standby node1", to="node2")
-        self.figures.add("planned move (node standby, again)", gap, 0.5, peer="2.5 - 2.8 s")
+        self.figures.add("planned move (node standby, again)", gap, 0.5)
         begin = time.monotonic()
         self.admin.type("node1", "mainstay node unstandby node1")
         self.admin.type_until("node1", "mainstay status", expect=ONLINE + (started("VIP", "node2"), started("Web", "node2")))
         self.admin.claim({host for _, host in self.client.answers(begin)} == {"node2"}, "node2 still serves all requests")
         gap = self.gap_of("node1", "mainstay resource move VIP node1", to="node1")
-        self.figures.add("planned move (resource move)", gap, 0.5, peer="2.5 - 2.8 s")
+        self.figures.add("planned move (resource move)", gap, 0.5)
         self.settled("node1")
         self.admin.type("node1", "mainstay constraint config", expect=r"Node: node1 \(score:50\)",
                         reject=r"node1 \(score:INFINITY\)")
@@ -119,7 +119,7 @@ class Story:
     def stop_a_node(self):
         self.admin.chapter("5. Graceful stop of the active node")
         gap = self.gap_of("node1", "mainstay cluster stop node1", to="node2")
-        self.figures.add("graceful stop of the active node", gap, None, peer="2.6 s")
+        self.figures.add("graceful stop of the active node", gap, None)
         self.admin.type_until("node1", "mainstay status", code=1, expect="cluster is not currently running on this node")
         self.admin.type_until("node2", "mainstay status", expect=(
             r"\* Online: \[ node2 \]", r"\* OFFLINE: \[ node1 \]", started("VIP", "node2"), started("Web", "node2")))
@@ -133,7 +133,7 @@ class Story:
         self.admin.type("node1", "mainstay resource config Web",
                         expect=r"Monitoring: events \(on node2\) and polling every 10s")
         gap = self.gap_of("node2", "systemctl kill --signal=SIGKILL apache2", to="node2")
-        self.figures.add("Apache killed with SIGKILL", gap, 0.25, peer="3.2 - 11.8 s")
+        self.figures.add("Apache killed with SIGKILL", gap, 0.25)
         self.admin.type_until("node2", "mainstay status --full", expect=(
             started("Web", "node2"), r"fail-count=1\b", r"Web 10s-interval monitor on node2 returned .not running. \(7\) .* at 20"))
         self.admin.type("node2", "mainstay resource cleanup Web", code=0)
@@ -145,7 +145,7 @@ class Story:
         self.admin.type("node1", "mainstay resource config VIP",
                         expect=r"Monitoring: events \(on node2\) and polling every 10s")
         gap = self.gap_of("node2", f"ip addr del {VIP}/24 dev eth1", to="node2")
-        self.figures.add("IP address removed outside the cluster", gap, None, peer="4.8 - 12.2 s")
+        self.figures.add("IP address removed outside the cluster", gap, None)
         self.admin.type_until("node2", "ip addr show eth1", expect=address_shown())
         self.admin.type_until("node2", "mainstay status --full", expect=(
             started("VIP", "node2"), started("Web", "node2"), r"VIP 10s-interval monitor on node2 returned .not running"))
@@ -162,8 +162,8 @@ class Story:
         self.client.wait_answer(begin, "node1")
         gap = self.client.longest_gap(begin)
         self.admin.say(f"downtime: {gap:.2f} s, including {detected - when:.2f} s for corosync to detect the failure")
-        self.figures.add("power failure of the active node", gap, None, peer="13.3 s")
-        self.figures.add("  failure detection by corosync", detected - when, None, peer="6.6 s")
+        self.figures.add("power failure of the active node", gap, None)
+        self.figures.add("  failure detection by corosync", detected - when, None)
         self.figures.add("  fencing with fence_ipmilan", fenced - detected, None)
         self.figures.add("  recovery after fencing", gap - (fenced - when), 0.5)
         again = time.monotonic()
@@ -218,7 +218,7 @@ class Story:
         gap = self.client.longest_gap(begin)
         self.admin.claim(self.bmcs.switched[before:][:1] == [("node2", "off")], "node1 fenced node2 before it took over the resources")
         self.admin.say(f"downtime: {gap:.2f} s")
-        self.figures.add("network partition", gap, None, peer="7.1 s")
+        self.figures.add("network partition", gap, None)
         self.admin.say("node2 reboots, is reconnected and rejoins the cluster")
         self.admin.type_until("node1", "mainstay status", expect=ONLINE, timeout=90)
         self.admin.type("node1", f"journalctl --no-hostname | grep -c {PASSWORD}", code=1, expect="^0$")
@@ -227,11 +227,11 @@ class Story:
         self.admin.chapter("Memory and CPU usage")
         for name, host in self.lab.hosts.items():
             megabytes, processes = resident_megabytes(host)
-            self.figures.add(f"resident memory of the daemons on {name}", megabytes, 40, unit="MB", peer="101 MB",
+            self.figures.add(f"resident memory of the daemons on {name}", megabytes, 40, unit="MB",
                              note=processes)
         for command in ("mainstay status", "mainstay resource config", "mainstay verify"):
             milliseconds = cpu_milliseconds(self.lab.hosts["node1"], command)
-            self.figures.add(f"CPU time of `{command}`", milliseconds, 20, unit="ms", peer="pcs: 800 ms")
+            self.figures.add(f"CPU time of `{command}`", milliseconds, 20, unit="ms")
 
     def silent(self, host, command):
         """Runs a command that must print nothing, like its pcs equivalent."""
