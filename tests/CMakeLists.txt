@@ -29,14 +29,11 @@ add_subdirectory(tidy)
 add_subdirectory(lab)
 add_subdirectory(browser)
 
-# Two compilations: ./test --night.
-add_test(NAME night_equal_packages COMMAND ${CMAKE_SOURCE_DIR}/packaging/twice)
-set_tests_properties(night_equal_packages PROPERTIES LABELS night TIMEOUT 7200)
-add_test(NAME night_packaging COMMAND ${MAINSTAY_PYTHON} -B -m pytest ${CMAKE_CURRENT_SOURCE_DIR}/packaging)
-set_tests_properties(night_packaging PROPERTIES LABELS "night;hosts" TIMEOUT 3600) # the lab's step builds its packages
+mainstay_long_test(night_equal_packages LABELS docs COMMAND ${CMAKE_SOURCE_DIR}/packaging/twice)
+# The lab's step builds its packages.
+mainstay_long_test(night_packaging LABELS hosts docs WEIGHT 3 COMMAND ${MAINSTAY_PYTHON} -B -m pytest ${CMAKE_CURRENT_SOURCE_DIR}/packaging)
 foreach(age oldest newest)
-  add_test(NAME night_${age}_compiler COMMAND ${CMAKE_SOURCE_DIR}/packaging/compile-with ${age})
-  set_tests_properties(night_${age}_compiler PROPERTIES LABELS night TIMEOUT 14400 SKIP_RETURN_CODE 77)
+  mainstay_long_test(night_${age}_compiler LABELS docs TIMEOUT 14400 COMMAND ${CMAKE_SOURCE_DIR}/packaging/compile-with ${age})
 endforeach()
 
 # mainstay_tests_of(<folder> TESTS <ctest name>... [NEED <target>...]): what `./test <folder>` runs, and builds first beside

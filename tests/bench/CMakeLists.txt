@@ -33,5 +33,4 @@ target_compile_definitions(bench_monitor PRIVATE
   AGENT_HOST_PROGRAM="$<TARGET_FILE:mainstay-agent-host>" AGENT_PLUGIN_DIR="${MAINSTAY_AGENT_OUTPUT_DIRECTORY}")
 add_dependencies(bench_monitor mainstay-agent-host mainstay_plugin_dummy)
 
-add_test(NAME night_instructions COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/instructions.py ${CMAKE_BINARY_DIR})
-set_tests_properties(night_instructions PROPERTIES LABELS night TIMEOUT 1200 SKIP_RETURN_CODE 77)
+mainstay_long_test(night_instructions COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/instructions.py ${CMAKE_BINARY_DIR})

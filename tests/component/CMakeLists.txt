@@ -56,19 +56,18 @@ add_test(NAME component_durable_writes
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/durable_writes_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_corosync_conf
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR})
-add_test(NAME night_corosync_conf
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR} 300)
-set_tests_properties(night_corosync_conf PROPERTIES LABELS night TIMEOUT 3600 SKIP_RETURN_CODE 77)
+mainstay_long_test(night_corosync_conf WEIGHT 2 SEEDS 10 100
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR} 100 {seed})
 add_test(NAME component_slow_bmc COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/slow_bmc_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_redfish_certificate
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/redfish_certificate_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_read_errors
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/read_errors_test.py ${CMAKE_BINARY_DIR})
-add_test(NAME night_config_examples
+mainstay_long_test(night_config_examples WEIGHT 2
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR} Examples)
-set_tests_properties(night_config_examples PROPERTIES LABELS night TIMEOUT 600 SKIP_RETURN_CODE 77)
+add_test(NAME component_test_runner COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_runner_test.py)
 set_tests_properties(component_manual component_log_reference component_message_reference
-  component_agent_reference component_placement_guide PROPERTIES LABELS component)
+  component_agent_reference component_placement_guide component_test_runner PROPERTIES LABELS component)
 set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
   component_tutorial component_api_reference component_config_file component_durable_writes component_read_errors
   component_corosync_conf component_redfish_certificate component_slow_bmc component_interface
@@ -90,3 +89,4 @@ add_dependencies(component_systemd mainstay_plugin_systemd mainstay_plugin_apach
 add_test(NAME component_standalone_demo COMMAND ${CMAKE_SOURCE_DIR}/tests/lab/standalone-demo ${CMAKE_BINARY_DIR})
 set_tests_properties(component_standalone_demo PROPERTIES LABELS component TIMEOUT 300)
 set_property(TEST component_agent_package component_tutorial APPEND PROPERTY LABELS long)
+set_property(TEST component_manual component_standalone_demo APPEND PROPERTY LABELS docs)

@@ -134,8 +134,9 @@ def compare(build, what):
 
 def main():
     build, count = os.path.abspath(sys.argv[1]), int(sys.argv[2]) if len(sys.argv) > 2 else 12
+    first = int(sys.argv[3]) if len(sys.argv) > 3 else 0
     enter_namespaces()
-    for seed in range(count):
+    for seed in range(first, first + count):
         CONF.write_bytes(Generator(seed).text().encode())
         expected = compare(build, f"seed {seed}")
         # An edit writes the merged sections back, which must change nothing else.

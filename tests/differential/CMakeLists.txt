@@ -26,13 +26,9 @@ add_test(NAME component_crm_tools
 set_tests_properties(component_crm_mon component_crm_tools PROPERTIES LABELS component TIMEOUT 300 SKIP_RETURN_CODE 77)
 set_tests_properties(component_differential component_differential_stories PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
 
-add_test(NAME night_differential
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>
-          --older $<TARGET_FILE:simulate-as-2.1> --seed 1 --count 200 --shrink 1 --out ${CMAKE_CURRENT_BINARY_DIR}/smallest)
-add_test(NAME night_differential_stories
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>
-          --older $<TARGET_FILE:simulate-as-2.1> --change ${CMAKE_SOURCE_DIR}/tests/scheduler
-          --seed 0 --count 222 --shrink 1 --out ${CMAKE_CURRENT_BINARY_DIR}/smallest)
-add_test(NAME night_crm_mon
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_mon.py --tool ${CMAKE_BINARY_DIR}/crm/crm_mon --seed 1 --count 60)
-set_tests_properties(night_differential night_differential_stories night_crm_mon PROPERTIES LABELS night TIMEOUT 1800 SKIP_RETURN_CODE 77)
+set(compare ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>
+  --older $<TARGET_FILE:simulate-as-2.1> --seed {seed} --shrink 1 --out ${CMAKE_CURRENT_BINARY_DIR}/smallest)
+mainstay_long_test(night_differential SEEDS 5 200 COMMAND ${compare} --count 200)
+mainstay_long_test(night_differential_stories SEEDS 5 222 COMMAND ${compare} --count 222 --change ${CMAKE_SOURCE_DIR}/tests/scheduler)
+mainstay_long_test(night_crm_mon WEIGHT 3 SEEDS 5 60
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_mon.py --tool ${CMAKE_BINARY_DIR}/crm/crm_mon --seed {seed} --count 60)

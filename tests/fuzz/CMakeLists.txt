@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Programs for libFuzzer; the option MAINSTAY_FUZZ instruments the whole tree and needs clang.
 if(NOT MAINSTAY_FUZZ)
-  add_test(NAME night_fuzzers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run)
-  set_tests_properties(night_fuzzers PROPERTIES LABELS night TIMEOUT 7200)
+  mainstay_long_test(night_fuzzers SEEDS 0 1 COMMAND env SEED={seed} ${CMAKE_CURRENT_SOURCE_DIR}/run)
 endif()
 # mainstay_fuzzer(<name>_fuzz.cpp <library>...) builds the program fuzz_<name>. Other builds only compile the source, so that it
 # keeps up with the libraries.

@@ -16,15 +16,52 @@ set(night_host_interruptions_parameters SIGINT SIGKILL node administrator)
 set(night_partial_agents_parameters bookworm trixie sid)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
-# Further arguments are passed to pytest. conftest.py makes it exit with 77 if all selected tests were skipped.
+# `./test --gate` runs these, and shorter runs of the fault injection.
+set(gate night_safety night_runtime_guarantees night_fencing night_ordinary_life night_upgrade_from_fourth night_el_hosts_el9)
+
+# These depend on timing, or need both processor cores, as emulated machines do.
+set(alone "fast_failover|switchover_benchmark|nfs|shell_agents|script_events|watchdog|power_cuts|ordinary_life|remote_connections|soak"
+  "fault_injection_.*|generated_parity_.*|first_month_drbd|storage_.*")
+list(JOIN alone "|" alone)
+
+# The random tests: their minutes, the step between their seeds, and the size of one run.
+set(night_fault_injection_random 35 1 --days 5)
+set(night_generated_parity_random 20 20 --runs 5)
+set(night_power_cuts_random 30 1 --power-cuts 10)
+set(night_soak_random 0 1)
+foreach(suite bookworm trixie sid)
+  set(night_apache_${suite}_random 20 25 --sequences 25)
+endforeach()
+
+# conftest.py makes pytest exit with 77 if all selected tests were skipped.
+set(pytest env MAINSTAY_BUILD=${CMAKE_BINARY_DIR} ${MAINSTAY_PYTHON} -B -m pytest)
+
+# Further arguments are passed to pytest.
 function(add_lab_test name module)
-  add_test(NAME ${name} COMMAND ${MAINSTAY_PYTHON} -B -m pytest ${CMAKE_CURRENT_SOURCE_DIR}/${module} ${ARGN})
-  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT MAINSTAY_BUILD=${CMAKE_BINARY_DIR})
+  set(command ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/${module} ${ARGN})
   if(name MATCHES "^lab_")
-    set_tests_properties(${name} PROPERTIES LABELS lab TIMEOUT 600)
-  else()
-    set_tests_properties(${name} PROPERTIES LABELS "night;hosts" TIMEOUT 3600)
+    add_test(NAME ${name} COMMAND ${command})
+    set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 LABELS lab TIMEOUT 600)
+    return()
   endif()
+  set(options LABELS hosts TIMEOUT 9000)
+  if(name IN_LIST gate)
+    list(APPEND options GATE)
+  endif()
+  if(NOT name MATCHES "^night_(${alone})$")
+    list(APPEND options WEIGHT 2)
+  endif()
+  get_filename_component(stem ${module} NAME_WE)
+  set(random ${night_${stem}_random})
+  if(DEFINED ${name}_random)
+    set(random ${${name}_random})
+  endif()
+  if(DEFINED random)
+    list(POP_FRONT random minutes step)
+    list(APPEND options SEEDS ${minutes} ${step})
+    list(APPEND command --seed {seed} ${random})
+  endif()
+  mainstay_long_test(${name} ${options} COMMAND ${command})
 endfunction()
 
 file(GLOB_RECURSE modules CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.py)
@@ -48,8 +85,14 @@ foreach(module IN LISTS modules)
   add_lab_test(${name}_${last} ${module} -k "not ([${others}])")
 endforeach()
 
+foreach(nodes 2 3)
+  mainstay_long_test(gate_fault_injection_${nodes} GATE LABELS hosts WEIGHT 2 SEEDS 10 1
+    COMMAND ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/nightly/fault_injection.py -k "[${nodes}]" --seed {seed} --days 3)
+endforeach()
+
 # ctest starts the test with the highest cost first. The story measures failover times, so it runs alone.
 set_tests_properties(lab_story PROPERTIES RUN_SERIAL ON COST 1000)
+set_tests_properties(night_safety night_runtime_guarantees PROPERTIES COST 1000)
 set_tests_properties(lab_upgrade lab_first_cluster PROPERTIES COST 200)
 # The first run of the tutorial installs the image of its hosts.
 set_tests_properties(lab_el_tutorial PROPERTIES COST 300)
@@ -61,26 +104,16 @@ set_tests_properties(night_automation night_clients night_corosync_settings nigh
   night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
   night_first_month_haproxy night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
 
-# These are long, and they need both processor cores or depend on timing.
-set_tests_properties(night_fast_failover night_switchover_benchmark night_nfs night_shell_agents night_script_events night_watchdog night_power_cuts
-  night_ordinary_life night_fault_injection_2 night_fault_injection_3 night_fault_injection_without_fencing
-  night_generated_parity_2 night_generated_parity_3 night_generated_parity_remote
-  night_first_month_drbd night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
-  PROPERTIES RUN_SERIAL ON TIMEOUT 7200)
-set_tests_properties(night_soak PROPERTIES RUN_SERIAL ON TIMEOUT 9000)
-
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.
-set(in_debian ${CMAKE_CURRENT_SOURCE_DIR}/in-debian)
-add_test(NAME night_demo COMMAND ${CMAKE_SOURCE_DIR}/demo)
-add_test(NAME night_debian13_demo COMMAND ${in_debian} trixie ./demo)
-add_test(NAME night_debian13_test COMMAND ${in_debian} trixie ./test --long)
-add_test(NAME night_debian13_clients
-  COMMAND ${in_debian} trixie ctest --test-dir build/release --output-on-failure -R "^night_(automation|clients|take_over)$")
-add_test(NAME night_unstable_demo COMMAND ${in_debian} sid ./demo)
+set(in_debian LABELS hosts docs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/in-debian)
+mainstay_long_test(night_demo LABELS hosts COMMAND ${CMAKE_SOURCE_DIR}/demo)
+mainstay_long_test(night_debian13_demo ${in_debian} trixie ./demo)
+mainstay_long_test(night_debian13_test ${in_debian} trixie ./test --long)
+mainstay_long_test(night_debian13_clients
+  ${in_debian} trixie ctest --test-dir build/release --output-on-failure -R "^night_(automation|clients|take_over)$")
+mainstay_long_test(night_unstable_demo ${in_debian} sid ./demo)
 foreach(module clients take_over)
-  add_test(NAME night_unstable_${module} COMMAND ${in_debian} sid sh -ec
-    "packaging/install-deps lab; packaging/build deb; python3 -B -m pytest tests/lab/nightly/${module}.py")
+  mainstay_long_test(night_unstable_${module}
+    ${in_debian} sid sh -c "packaging/install-deps lab && packaging/build deb && python3 -B -m pytest tests/lab/nightly/${module}.py")
 endforeach()
-set_tests_properties(night_demo night_debian13_demo night_debian13_test night_debian13_clients night_unstable_demo night_unstable_clients
-  night_unstable_take_over PROPERTIES LABELS "night;hosts" RUN_SERIAL ON TIMEOUT 7200 SKIP_RETURN_CODE 77)
 set_tests_properties(night_debian13_clients PROPERTIES DEPENDS night_debian13_test)

@@ -8,6 +8,5 @@ set(run ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_BINARY_
 add_test(NAME component_agent_sequences COMMAND ${run} --count 3 --jobs 2)
 set_tests_properties(component_agent_sequences PROPERTIES LABELS component TIMEOUT 900 COST 60 SKIP_RETURN_CODE 77)
 foreach(suite bookworm trixie sid)
-  add_test(NAME night_agent_sequences_${suite} COMMAND ${run} --scripts ${suite})
-  set_tests_properties(night_agent_sequences_${suite} PROPERTIES LABELS night TIMEOUT 14400 SKIP_RETURN_CODE 77)
+  mainstay_long_test(night_agent_sequences_${suite} SEEDS 40 25 COMMAND ${run} --scripts ${suite} --first {seed} --count 25)
 endforeach()

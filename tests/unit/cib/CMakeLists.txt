@@ -4,3 +4,4 @@ mainstay_test(unit_cib LABEL unit
   ALONE history_test.cpp pacemaker_tools_test.cpp
   DEPENDS mainstay_cib PkgConfig::pugixml)
 target_compile_definitions(unit_cib PRIVATE MAINSTAY_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+set_property(TEST unit_cib APPEND PROPERTY LABELS docs)

@@ -8,3 +8,4 @@ mainstay_test(unit_cli LABEL unit
 target_compile_definitions(unit_cli PRIVATE MAINSTAY_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_source_files_properties(moves_test.cpp PROPERTIES
   COMPILE_DEFINITIONS MAINSTAY_SHOP="${CMAKE_SOURCE_DIR}/tests/differential/crm_tools/shop.xml")
+set_property(TEST unit_cli APPEND PROPERTY LABELS docs)
