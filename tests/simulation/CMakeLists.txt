@@ -8,8 +8,9 @@ mainstay_test(simulation_options LABEL simulation SOURCES generator/option_value
 
 add_executable(simulation_generated
   main.cpp run.cpp
-  oracle/action_log.cpp oracle/causes.cpp oracle/configuration.cpp oracle/counters.cpp oracle/expectations.cpp oracle/oracle.cpp
-  oracle/order_check.cpp oracle/plans.cpp oracle/recovery_check.cpp oracle/status_check.cpp oracle/waivers.cpp
+  oracle/action_log.cpp oracle/causes.cpp oracle/configuration.cpp oracle/counters.cpp oracle/expectations.cpp
+  oracle/lasting_failures.cpp oracle/obstacles.cpp oracle/oracle.cpp oracle/order_check.cpp oracle/partition_check.cpp oracle/plans.cpp
+  oracle/recovery_check.cpp oracle/scope.cpp oracle/status_check.cpp oracle/tally.cpp oracle/waivers.cpp
   world/administrator.cpp world/agent_host.cpp world/cib_command.cpp world/cluster_command.cpp world/corosync.cpp
   world/corosync_helper.cpp world/cpg_client.cpp world/daemon.cpp world/disk.cpp world/faults.cpp world/fence_agent.cpp
   world/helper.cpp world/links.cpp world/node.cpp world/process_group.cpp world/process_loop.cpp world/programs.cpp
@@ -28,20 +29,23 @@ mainstay_test(simulation_store_crash LABEL simulation SOURCES store_crash_test.c
 
 file(GLOB found CONFIGURE_DEPENDS scenarios/found/*.txt)
 add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})
-add_test(NAME simulation_generated COMMAND simulation_generated --count=100)
+add_test(NAME simulation_generated
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/shares.py $<TARGET_FILE:simulation_generated> --count=100)
 file(GLOB situations CONFIGURE_DEPENDS scenarios/remote/*.txt)
 add_test(NAME simulation_remote_situations COMMAND simulation_generated --no-shrink ${situations})
 file(GLOB written CONFIGURE_DEPENDS scenarios/cluster/*.txt)
 add_test(NAME simulation_written COMMAND simulation_generated ${written})
-set_tests_properties(simulation_written simulation_remote_situations simulation_found simulation_generated
+add_test(NAME simulation_oracle COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/oracle_test.py $<TARGET_FILE:simulation_generated>)
+set_tests_properties(simulation_oracle simulation_written simulation_remote_situations simulation_found simulation_generated
   PROPERTIES LABELS simulation COST 30 TIMEOUT 900)
 set(search ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/search.py --simulation $<TARGET_FILE:simulation_generated>
   --program $<TARGET_FILE:mainstay> --older $<TARGET_FILE:simulate-as-2.1>)
 file(GLOB inherited CONFIGURE_DEPENDS scenarios/as_in_pacemaker/*.txt)
 add_test(NAME simulation_as_in_pacemaker COMMAND ${search} --jobs 1 --all-explained ${inherited})
 set_tests_properties(simulation_as_in_pacemaker PROPERTIES LABELS simulation TIMEOUT 300 SKIP_RETURN_CODE 77)
-add_test(NAME night_simulation_generated COMMAND ${search} --first 200001 --count 100000)
-add_test(NAME night_simulation_dense COMMAND ${search} --dense --count 10000)
-set_tests_properties(night_simulation_generated night_simulation_dense PROPERTIES SKIP_RETURN_CODE 77)
-add_test(NAME night_thousand_remotes COMMAND simulation_generated --no-shrink ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/thousand_remotes.txt)
-set_tests_properties(night_thousand_remotes night_simulation_generated night_simulation_dense PROPERTIES LABELS night TIMEOUT 21600)
+mainstay_long_test(gate_simulation_generated GATE SEEDS 6 1000 COMMAND ${search} --first {seed} --count 1000)
+mainstay_long_test(gate_simulation_dense GATE SEEDS 3 1000 COMMAND ${search} --dense --first {seed} --count 1000)
+mainstay_long_test(night_simulation_generated SEEDS 90 10000 COMMAND ${search} --first {seed} --count 10000)
+mainstay_long_test(night_simulation_dense SEEDS 20 5000 COMMAND ${search} --dense --first {seed} --count 5000)
+mainstay_long_test(night_thousand_remotes WEIGHT 3 TIMEOUT 21600
+  COMMAND $<TARGET_FILE:simulation_generated> --no-shrink ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/thousand_remotes.txt)

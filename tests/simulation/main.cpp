@@ -17,7 +17,7 @@ namespace {
 constexpr const char* kUsage =
     "usage: simulation_generated [--first=SEED] [--count=N] [--max-failures=N] [--promise=NAME]\n"
     "                            [--with=TEXT] [--no-shrink] [--trace] [--save-inputs=DIR]\n"
-    "                            [--seeds=N] [--line=N] [--fingerprint] [FILE]...\n";
+    "                            [--seeds=N] [--line=N] [--fingerprint] [--tally] [FILE]...\n";
 constexpr std::size_t kMaxFileSize = 65'536;
 
 /// The scenario that is running, for the report of a crash.
@@ -71,6 +71,7 @@ class Search {
 
   int finish() const {
     print_to(stdout, "{} scenarios, {} failed\n", scenarios_, failures_);
+    print_to(stdout, "{}", options_.contains("tally") ? tally_.text() : "");
     return failures_ == 0 ? 0 : 1;
   }
 
@@ -95,13 +96,14 @@ class Search {
     }
   }
 
-  std::optional<Violation> run(const Scenario& scenario, bool trace,
-                               std::uint64_t* fingerprint = nullptr) const {
+  Outcome run(const Scenario& scenario, bool trace, std::uint64_t* fingerprint = nullptr) const {
     current_scenario() = "# CRASH\n" + to_text(scenario);
     const bool saves = trace && options_.contains("save-inputs");
-    return run_scenario(scenario, {.trace = trace,
-                                   .input_directory = saves ? options_.at("save-inputs") : "",
-                                   .fingerprint = fingerprint});
+    return run_scenario(scenario,
+                        {.trace = trace,
+                         .input_directory = saves ? options_.at("save-inputs") : "",
+                         .fingerprint = fingerprint,
+                         .promise = options_.contains("promise") ? options_.at("promise") : ""});
   }
 
   void check(Scenario scenario, const std::string& source) {
@@ -109,19 +111,19 @@ class Search {
     const bool traces = options_.contains("trace");
     std::uint64_t fingerprint = 0;
     const bool sums = options_.contains("fingerprint");
-    Violation violation =
-        run(scenario, traces, sums ? &fingerprint : nullptr).value_or(Violation{});
+    const Outcome outcome = run(scenario, traces, sums ? &fingerprint : nullptr);
+    tally_.add(outcome.coverage);
+    Violation violation = outcome.violation.value_or(Violation{});
     if (sums) {
       print_to(stdout, "{:016x} {}\n", fingerprint, source);
     }
-    if (violation.promise.empty() ||
-        (options_.contains("promise") && options_.at("promise") != violation.promise)) {
+    if (violation.promise.empty()) {
       return;
     }
     ++failures_;
     if (!traces && !options_.contains("no-shrink") && !scenario.has_expectations()) {
       scenario = shrink(scenario, [&](const Scenario& candidate) {
-        const Violation found = run(candidate, false).value_or(Violation{});
+        const Violation found = run(candidate, false).violation.value_or(Violation{});
         const bool is_same = kind_of(found) == kind_of(violation);
         violation = is_same ? found : violation;
         return is_same;
@@ -137,6 +139,7 @@ class Search {
   }
 
   Options options_;
+  Tally tally_;
   std::uint64_t scenarios_ = 0;
   std::uint64_t failures_ = 0;
 };
@@ -144,7 +147,7 @@ class Search {
 int run_program(const Args& args) {
   const std::set<std::string> known = {"first",     "count", "max-failures", "promise",
                                        "no-shrink", "trace", "with",         "save-inputs",
-                                       "seeds",     "line",  "fingerprint"};
+                                       "seeds",     "line",  "fingerprint",  "tally"};
   Options options;
   Args files;
   for (const std::string& arg : args) {

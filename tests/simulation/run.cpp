@@ -2,13 +2,13 @@
 #include "tests/simulation/run.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/cib/duration.h"
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/oracle/expectations.h"
-#include "tests/simulation/oracle/order_check.h"
-#include "tests/simulation/oracle/recovery_check.h"
-#include "tests/simulation/oracle/status_check.h"
+#include "tests/simulation/oracle/obstacles.h"
+#include "tests/simulation/oracle/partition_check.h"
 #include "tests/simulation/world/faults.h"
 
 namespace mainstay::simulation {
@@ -27,12 +27,15 @@ constexpr seconds kQuorumTimeout{25};
 /// end.
 constexpr std::size_t kMaxRecoveryPlans = 800;
 constexpr seconds kRestartObservation{20};
+constexpr seconds kQuietPeriod{30};
 
 class Run {
  public:
   Run(const Scenario& scenario, const RunOptions& options) : world_(scenario, options) {}
 
-  std::optional<Violation> run() {
+  Outcome run() {
+    world_.oracle.record({"invariant"});
+    world_.oracle.record({"needless-fencing"});
     for (Node* node : world_.machines) {
       if (container_of(node->id).empty()) {
         node->boot();
@@ -52,7 +55,7 @@ class Run {
     recover_unattended();
     world_.trace("the administrator repairs the rest");
     recover_with_repairs();
-    return world_.oracle.violation();
+    return {world_.oracle.violation(), world_.oracle.coverage()};
   }
 
  private:
@@ -88,6 +91,7 @@ class Run {
       return;
     }
     world_.counters.on_activity();
+    world_.so_far.steps.push_back(step);
     if (step.args.front() == "quiet-restart") {
       restart_in_quiet(node);
     } else if (step.args.front() == "forget") {
@@ -98,6 +102,8 @@ class Run {
     } else if (!inject_fault(world_, node, step)) {
       world_.administrator.run(node, step.args);
     }
+    world_.oracle.record(
+        {.promise = "needless-disruption", .exception = world_.causes.general_cause()});
   }
 
   /// The step is `every INTERVAL COMMAND`.
@@ -137,176 +143,27 @@ class Run {
     return members;
   }
 
-  std::optional<Violation> defect_of(const NodeSet& members) {
-    const Node& member = world_.node(*members.begin());
-    if (!member.daemon || member.daemon->controller() == nullptr) {
-      return Violation{"recovery", member.name + " is not a member"};
+  /// The checks of the states that must be reached and then last.
+  Checks lasting_checks(bool is_repaired, Exception deadlock = {}) {
+    const NodeSet members = is_repaired ? world_.corosync.nodelist() : quorate_members();
+    if (members.empty()) {
+      const char* const reason = "no partition has quorum";
+      return {{"recovery", {}, reason, reason}, {"status", {}, reason, reason}};
     }
-    const Configuration configuration(member.daemon->controller()->cib());
-    if (std::string missing = world_.oracle.missing_recovery(configuration, members);
-        !missing.empty()) {
-      return Violation{"recovery", std::move(missing)};
-    }
-    if (std::string untrue = untrue_status(world_, configuration, members); !untrue.empty()) {
-      return Violation{"status", std::move(untrue)};
-    }
-    if (std::string broken = broken_colocation(world_, configuration, world_.with_remotes(members));
-        !broken.empty()) {
-      return Violation{"order", std::move(broken)};
-    }
-    return std::nullopt;
+    const Exception obstacle =
+        is_repaired || !deadlock.empty() ? deadlock : obstacle_of(world_, members);
+    return check_partition(world_, {members, obstacle, is_repaired});
   }
 
-  /// The probes after a restart would then find a stopped resource.
-  bool may_have_died_unseen() const {
-    return world_.scenario.sets("service-crash") &&
-           !world_.plans.configurations().back().manages_everything();
-  }
-
-  /// A remote node that may not be connected stays unseen, so it must be fenced.
-  bool awaits_confirmation() {
-    for (const Node& node : world_.nodes) {
-      if (!node.daemon || node.daemon->controller() == nullptr || world_.plans.last() == nullptr) {
-        continue;
-      }
-      const std::string blocked = join(node.daemon->controller()->info().blocked, " ");
-      NodeSet staying = world_.corosync.nodelist();
-      std::erase_if(staying, [&](NodeId id) {
-        return blocked.find("do_shutdown on " + node_name(id)) != std::string::npos;
-      });
-      for (const auto& [id, remote] : world_.remotes) {
-        if (blocked.find("no device can fence " + remote.name) != std::string::npos &&
-            (staying.empty() ||
-             may_stay_offline(world_, *world_.plans.last()->configuration, staying, id))) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  /// As in Pacemaker, clone-min blocks a stop that is ordered after the stop of the clone.
-  bool has_blocked_shutdown() const {
-    const Plan* plan = world_.plans.last();
-    const auto follows_stop = [plan](const Ordering& ordering) {
-      return ordering.first_action == "stop" &&
-             plan->configuration->primitives.at(ordering.first).fewest_instances() > 0;
-    };
-    return plan != nullptr && plan->has_blocked &&
-           std::ranges::any_of(plan->configuration->orderings, follows_stop) &&
-           std::ranges::any_of(world_.nodes,
-                               [](const Node& node) { return node.daemon && !node.is_enabled(); });
-  }
-
-  void report_lasting(const Violation& defect, const char* when) {
-    if (!awaits_confirmation() && !has_blocked_shutdown()) {
-      world_.oracle.report_lasting(defect.promise, defect.text + when);
-    }
-  }
-
-  bool has_disabled_device() const {
-    const Plan* plan = world_.plans.last();
-    return plan != nullptr &&
-           std::ranges::any_of(plan->configuration->primitives, [](const auto& entry) {
-             const Primitive& each = entry.second;
-             return !each.is_service && !each.provides_node && each.has("target-role=Stopped");
-           });
-  }
-
-  bool has_unrecoverable_remote(const NodeSet& members) {
-    // The watchdog of a remote node is known only while that node is connected.
-    const bool is_remote_unfenceable =
-        (has_watchdog(world_.scenario) || world_.scenario.has("unfenceable-remotes")) &&
-        std::ranges::any_of(world_.remotes, [](const auto& entry) {
-          return entry.first >= kFirstRemoteNode && !entry.second.daemon;
-        });
-    // In maintenance, nothing proves what runs on a remote node that the cluster has never seen.
-    const bool is_remote_unseen = std::ranges::any_of(world_.remotes, [&](const auto& entry) {
-      const Node& remote = entry.second;
-      return remote.switched_off.contains(kBrokenHardware) &&
-             !world_.links.was_ever_connected(remote.id) &&
-             world_.administrator.restricts_resources();
-    });
-    // The same holds after all daemons have restarted, and if a failure blocks the recovery.
-    const bool is_remote_forgotten =
-        world_.scenario.sets("--all") &&
-        (world_.administrator.restricts_resources() || world_.scenario.sets("on-fail=block")) &&
-        std::ranges::any_of(world_.remotes, [](const auto& entry) {
-          return entry.second.is_up() && !entry.second.daemon;
-        });
-    // A fencing that fails at its second device leaves its target online without a path to the
-    // data.
-    const std::size_t paths = fabric_devices(world_.scenario).size();
-    const bool is_partly_fenced =
-        paths > 1 && std::ranges::any_of(world_.remotes, [&](const auto& entry) {
-          return entry.second.cut_off_since_boot &&
-                 (entry.second.switched_off.size() < paths || world_.scenario.sets("device-error"));
-        });
-    // So does a fencing that no member remembers. The simulated monitors do not notice that.
-    const bool is_fencing_forgotten = std::ranges::any_of(world_.remotes, [&](const auto& entry) {
-      const Node& remote = entry.second;
-      return remote.cut_off_since_boot && !remote.services.empty() &&
-             std::ranges::all_of(members, [&](NodeId id) {
-               return world_.node(id).daemon_started_at > remote.cut_off_at;
-             });
-    });
-    // 0.3.0 repeats its actions on an unreachable remote node in maintenance.
-    const bool awaits_remote =
-        world_.scenario.has("old-level") && world_.administrator.restricts_resources() &&
-        std::ranges::any_of(world_.remotes, [](const auto& entry) { return !entry.second.daemon; });
-    // With this option, the cluster does not fence a remote node whose connection has failed.
-    const bool is_remote_blocked =
-        world_.scenario.sets("on-fail=block") &&
-        std::ranges::any_of(world_.remotes, [](const auto& entry) {
-          return entry.first >= kFirstRemoteNode && !entry.second.is_up();
-        });
-    return is_remote_blocked || awaits_remote || is_partly_fenced ||
-           (!members.empty() && is_fencing_forgotten) || is_remote_unfenceable ||
-           is_remote_unseen || is_remote_forgotten;
-  }
-
-  /// Whether the cluster can recover without the administrator, provided that it has quorum.
-  bool is_self_sufficient(const NodeSet& members) {
-    // The first release cannot fence, and neither can a node without a path to the storage.
-    const bool may_fence = std::ranges::all_of(members,
-                                               [&](NodeId id) {
-                                                 const Node& node = world_.node(id);
-                                                 return !node.cut_off_since_boot &&
-                                                        (members.size() > 1 || node.reaches_data());
-                                               }) &&
-                           std::ranges::none_of(world_.nodes, [](const Node& node) {
-                             return node.daemon && node.daemon->level() == 0;
-                           });
-    // Nothing proves a reset of a node that never had quorum together with a member, that runs
-    // without mainstayd, or that may have withdrawn its watchdog for maintenance.
-    const bool is_watchdog_unknown =
-        has_watchdog(world_.scenario) &&
-        std::ranges::any_of(world_.corosync.nodelist(), [&](NodeId id) {
-          const NodeSet& witnesses = world_.node(id).know_watchdog;
-          return !members.contains(id) &&
-                 (std::ranges::find_first_of(members, witnesses) == members.end() ||
-                  world_.administrator.restricts_resources() ||
-                  (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
-        });
-    // A node that is alone may be unable to fence itself.
-    const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
-    // An added node may never have received the configuration.
-    const bool has_configuration =
-        members.empty() || std::ranges::any_of(members, [&](NodeId id) {
-          return id <= node_count(world_.scenario) && !world_.node(id).is_store_damaged();
-        });
-    // Until the upgrade to 0.3.0 is complete, failures are dated by the clock of their node.
-    const bool mixes_clocks =
-        std::ranges::any_of(members,
-                            [&](NodeId id) {
-                              return !controller::supports(world_.node(id).daemon->level(),
-                                                           controller::Feature::heartbeats);
-                            }) &&
-        std::ranges::any_of(members,
-                            [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
-    return !mixes_clocks && may_fence && !has_disabled_device() && has_configuration &&
-           !is_watchdog_unknown && !needs_peer && !has_unrecoverable_remote(members) &&
-           !world_.oracle.needs_cleanup();
+  Checks final_checks(Exception deadlock = {}) {
+    const bool is_repaired = world_.administrator.repair();
+    Checks checks =
+        world_.oracle.check_disks(is_repaired ? world_.corosync.nodelist() : quorate_members());
+    Check repairs{"recovery", kAnyResource, is_repaired ? "" : "the repairs do not complete",
+                  deadlock};
+    checks.push_back(world_.oracle.with_waiver(std::move(repairs)));
+    std::ranges::move(lasting_checks(is_repaired, deadlock), std::back_inserter(checks));
+    return checks;
   }
 
   void recover_unattended() {
@@ -315,61 +172,71 @@ class Run {
     TimePoint last_quorum = begin;
     while (!has_failed()) {
       world_.run_for(kCheckInterval);
-      const NodeSet members = quorate_members();
-      if (!is_self_sufficient(members) || world_.loop.now() > last_quorum + kQuorumTimeout) {
-        return;
-      }
-      if (members.empty()) {
-        continue;
-      }
-      last_quorum = world_.loop.now();
-      const std::optional<Violation> defect = defect_of(members);
-      if (!defect) {
-        return;
+      const Checks checks = lasting_checks(false);
+      last_quorum = quorate_members().empty() ? last_quorum : world_.loop.now();
+      const bool awaits_quorum =
+          last_quorum < world_.loop.now() && world_.loop.now() <= last_quorum + kQuorumTimeout;
+      if (!awaits_quorum && std::ranges::none_of(checks, &Check::fails)) {
+        return world_.oracle.record_lasting(checks, "");
       }
       if (is_overdue(begin) || world_.plans.count() > last_plan) {
-        report_lasting(*defect, " after all faults ended");
-        return;
+        return world_.oracle.record_lasting(lasting_checks(false, deadlock_of(world_)),
+                                            " after all faults ended");
       }
     }
   }
 
-  std::optional<Violation> final_defect() {
-    if (!world_.administrator.repair()) {
-      return Violation{"recovery", "the repairs do not complete"};
-    }
-    if (std::string lost = world_.oracle.lost_change(); !lost.empty()) {
-      return Violation{"durability", std::move(lost)};
-    }
-    return defect_of(world_.corosync.nodelist());
-  }
-
+  /// It also waits for the waived promises, so that the others are checked on a repaired cluster.
   void recover_with_repairs() {
     const TimePoint begin = world_.loop.now();
     const std::size_t last_plan = world_.plans.count() + kMaxRecoveryPlans;
+    Checks tolerable;
+    TimePoint tolerable_at;
     while (!has_failed()) {
-      const std::optional<Violation> defect = final_defect();
-      if (!defect) {
-        return;
+      Checks checks = final_checks();
+      if (std::ranges::all_of(checks, &std::string::empty, &Check::defect)) {
+        return world_.oracle.record_lasting(checks, "");
+      }
+      if (std::ranges::none_of(checks, &Check::fails)) {
+        tolerable = std::move(checks);
+        tolerable_at = world_.loop.now();
       }
       if (is_overdue(begin) || world_.plans.count() > last_plan) {
-        report_lasting(*defect, " after all nodes were repaired");
-        return;
+        // A waived resource may restart without end, so that the last moment is not a quiet one.
+        const bool is_recent =
+            !tolerable.empty() && world_.loop.now() < tolerable_at + kQuietPeriod;
+        return world_.oracle.record_lasting(
+            is_recent ? tolerable : final_checks(deadlock_of(world_)),
+            " after all nodes were repaired");
       }
       world_.run_for(kCheckInterval);
     }
   }
 
-  /// Restarts the daemon when the cluster has no other reason to act.
+  /// Names a reason why the cluster could act although only a daemon restarts.
+  Exception other_reason_to_act() {
+    const auto is_current = [](const Node& each) { return each.level == controller::kLevel; };
+    // The probes after a restart would then find a stopped resource.
+    const bool may_have_died_unseen = world_.so_far.sets("service-crash") &&
+                                      !world_.plans.configurations().back().manages_everything();
+    const bool is_complete = quorate_members() == world_.corosync.nodelist();
+    const bool is_settled =
+        is_complete && !world_.administrator.is_busy() && world_.oracle.is_quiet() &&
+        std::ranges::all_of(lasting_checks(true), &std::string::empty, &Check::defect);
+    return first_of(
+        {{!is_complete, "a node is missing"},
+         {!std::ranges::all_of(world_.nodes, is_current), "a node runs an earlier release"},
+         {world_.failures.needs_cleanup() || may_have_died_unseen, "a failure may last"},
+         {!world_.causes.is_restart_seamless(), "an option lets a restart move resources"},
+         {!is_settled, "the cluster has not settled"}});
+  }
+
   void restart_in_quiet(Node& node) {
     await_end_of_faults();
     world_.run_for(2 * kMonitorInterval + kFailureTimeout);
-    const auto is_current = [](const Node& each) { return each.level == controller::kLevel; };
-    const NodeSet members = quorate_members();
-    if (members != world_.corosync.nodelist() || world_.administrator.is_busy() ||
-        !std::ranges::all_of(world_.nodes, is_current) || !world_.oracle.is_quiet() ||
-        world_.oracle.needs_cleanup() || !world_.causes.is_restart_seamless() ||
-        may_have_died_unseen() || defect_of(members)) {
+    const Exception reason = other_reason_to_act();
+    world_.oracle.record({.promise = "restart", .exception = reason});
+    if (!reason.empty()) {
       return;
     }
     world_.trace("{} restarts mainstayd", node.name);
@@ -385,7 +252,7 @@ class Run {
 
 }  // namespace
 
-std::optional<Violation> run_scenario(const Scenario& scenario, const RunOptions& options) {
+Outcome run_scenario(const Scenario& scenario, const RunOptions& options) {
   return Run(scenario, options).run();
 }
 

@@ -8,6 +8,11 @@
 
 namespace mainstay::simulation {
 
-std::optional<Violation> run_scenario(const Scenario& scenario, const RunOptions& options);
+struct Outcome {
+  std::optional<Violation> violation;
+  Coverage coverage;
+};
+
+Outcome run_scenario(const Scenario& scenario, const RunOptions& options);
 
 }  // namespace mainstay::simulation

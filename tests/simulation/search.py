@@ -3,7 +3,7 @@
 """Runs generated scenarios on all cores, and asks Pacemaker's scheduler about each violation that one plan may have caused.
 
 mainstay decides as Pacemaker does, also where Pacemaker's decision breaks a constraint. Such a violation is explained. The exit code
-is 0 if all violations are explained, 1 if not, and 77 without crm_simulate. README.md has the rules.
+is 0 if all violations are explained and no checked share has fallen, 1 if not, and 77 without crm_simulate. README.md has the rules.
 """
 
 import argparse
@@ -26,6 +26,7 @@ from elements import child, to_text  # noqa: E402
 from judge import differences  # noqa: E402
 from oracle import Oracle, simulate  # noqa: E402
 from ordering import all_before, graph_of, order_differences  # noqa: E402
+from shares import expected_shares, report, tally_of  # noqa: E402
 
 SEEDS_PER_JOB = 250
 ROUNDS = 6
@@ -161,13 +162,13 @@ def judge(options, scenario):
 
 
 def search(options, arguments):
-    """Returns the number of scenarios, and (explained, reason, scenario) for each violation."""
-    done = subprocess.run([options.simulation, *arguments], capture_output=True, text=True, check=False)
+    """Returns the tally of the scenarios, and (explained, reason, scenario) for each violation."""
+    done = subprocess.run([options.simulation, "--tally", *arguments], capture_output=True, text=True, check=False)
     *violations, summary = done.stdout.split("\n\n")
     results = [(*judge(options, scenario), scenario) for scenario in violations]
-    if not (count := re.match(r"\d+(?= scenarios)", summary)):
-        return 0, [*results, (False, "the simulation has crashed", done.stderr)]
-    return int(count[0]), results
+    if "scenarios" not in (tally := tally_of(summary)):
+        results.append((False, "the simulation has crashed", done.stderr))
+    return tally, results
 
 
 def search_seeds(options, seeds):
@@ -198,20 +199,22 @@ def main():
     seeds = range(options.first, options.first + options.count)
     jobs = [(search, options, ["--no-shrink", file]) for file in options.files] or [
         (search_seeds, options, seeds[start:start + SEEDS_PER_JOB]) for start in range(0, len(seeds), SEEDS_PER_JOB)]
-    scenarios, verdicts = 0, collections.Counter()
+    total, verdicts = collections.Counter(), collections.Counter()
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         for job in concurrent.futures.as_completed([pool.submit(*each) for each in jobs]):
-            count, results = job.result()
-            scenarios += count
+            tally, results = job.result()
+            total += tally
             for is_explained, reason, scenario in results:
                 verdicts[reason if is_explained else "unexplained"] += 1
                 print(f"# {'explained' if is_explained else 'UNEXPLAINED'}: {reason}\n{scenario}\n")
-            print(f"# {scenarios} scenarios so far\n", flush=True)
+            print(f"# {total['scenarios']} scenarios so far\n", flush=True)
+    scenarios = total["scenarios"]
+    keeps_shares = options.files or report(total, expected_shares("dense" if options.dense else "generated"))
     print(f"{scenarios} scenarios, {verdicts['unexplained']} unexplained violations")
     for reason, count in sorted(verdicts.items()):
         if reason != "unexplained":
             print(f"  {count} explained: {reason}")
-    return 1 if verdicts["unexplained"] or (options.all_explained and verdicts.total() < scenarios) else 0
+    return 1 if verdicts["unexplained"] or not keeps_shares or (options.all_explained and verdicts.total() < scenarios) else 0
 
 
 if __name__ == "__main__":

@@ -31,7 +31,7 @@ constexpr auto kLimits = std::to_array<OptionLimit>({
     {resource, "requires", "fencing nothing quorum",
      "`unfencing` is the default with a fabric device, and cannot be met without one"},
     {resource, "resource-stickiness", "10 INFINITY",
-     "A negative value moves the resource in every transition, as in Pacemaker"},
+     "As in Pacemaker, a negative value has the same effect as 0"},
     {operation, "description", "slow", "Any text will do"},
     {operation, "id", "", kIdentifiesOperation},
     {operation, "interval", "", "The oracle's deadlines depend on the interval of the monitors"},

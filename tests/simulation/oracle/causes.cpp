@@ -70,7 +70,7 @@ bool Causes::is_harmless(const Args& args) const {
   if (std::ranges::any_of(kMaintenance, begins_line) ||
       (begins_line("resource meta") && args.back().starts_with("maintenance="))) {
     return std::ranges::none_of(world_.plans.configurations(), [this](const Configuration& each) {
-      return has_optional_colocation(each, world_.scenario.sets("clone-node-max=2"));
+      return has_optional_colocation(each, world_.so_far.sets("clone-node-max=2"));
     });
   }
   return std::ranges::any_of(kBookkeeping, begins_line) ||
@@ -89,6 +89,7 @@ void Causes::add_resource(const std::string& id) {
 void Causes::add_node(Node& node, Duration duration) {
   node.disturb_for(duration + kRejoinTime);
   nodes_.insert(node.id);
+  has_disturbed_a_node_ = true;
   moves_everything_ = true;
   extend(duration);
 }
@@ -107,18 +108,17 @@ void Causes::on_membership_change() {
 /// The manual states these conditions for a restart that leaves the resources running.
 bool Causes::is_restart_seamless() const {
   const bool shifts_balance =
-      (!world_.remotes.empty() && world_.scenario.sets("placement-strategy=")) ||
-      (world_.remotes.size() > 1 && world_.scenario.sets("--all") &&
-       world_.scenario.sets("disable")) ||
+      (!world_.remotes.empty() && world_.so_far.sets("placement-strategy=")) ||
+      (world_.remotes.size() > 1 && world_.so_far.sets("--all") && world_.so_far.sets("disable")) ||
       (world_.plans.last() != nullptr && world_.plans.last()->has_blocked);
   return (!shifts_balance || world_.scenario.has("stickiness")) &&
-         !world_.scenario.sets("lost-daemon-timeout=0s") &&
-         !world_.scenario.sets("lost-daemon-timeout=5s") &&
+         !world_.so_far.sets("lost-daemon-timeout=0s") &&
+         !world_.so_far.sets("lost-daemon-timeout=5s") &&
          all_support(world_, controller::Feature::seamless_restart);
 }
 
 void Causes::on_fault(Node& node, const Step& step, Reach reach) {
-  const Scenario& scenario = world_.scenario;
+  const Scenario& scenario = world_.so_far;
   // The next daemon waits for a write that has stalled.
   const bool is_tolerated = reach == Reach::daemon && !node.suffers(Fault::disk_hang) &&
                             step.duration <= kShortOutage && !has_any() &&
@@ -185,8 +185,8 @@ void Causes::on_failure(const model::ResourceEvent& failure) {
     return;  // The cluster has made this failure up.
   }
   failed_.insert(primitive_of(failure.resource));
-  has_failed_node_ = has_failed_node_ || world_.scenario.sets("on-fail=standby");
-  if (failure.task == "stop" || world_.scenario.sets("on-fail=fence")) {
+  has_failed_node_ = has_failed_node_ || world_.so_far.sets("on-fail=standby");
+  if (failure.task == "stop" || world_.so_far.sets("on-fail=fence")) {
     for (const NodeId id : {node_id(failure.node), node_id(failure.resource)}) {
       if (world_.exists(id)) {
         world_.node(id).deserves_fencing = true;
@@ -230,11 +230,17 @@ void Causes::forget_if_settled() {
   }
 }
 
+Exception Causes::general_cause() const {
+  const bool balances =
+      world_.so_far.sets("placement-strategy=") && !world_.scenario.has("stickiness");
+  return first_of({{balances, "a placement strategy without stickiness"},
+                   {has_failed_node_, "a failure with on-fail=standby"},
+                   {moves_everything_, "the step or an earlier one may move any resource"}});
+}
+
 /// A resource without stickiness may move whenever another one does, to balance the nodes.
 bool Causes::explain_withdrawal(const Action& action) const {
-  const bool balances =
-      world_.scenario.sets("placement-strategy=") && !world_.scenario.has("stickiness");
-  if (moves_everything_ || has_failed_node_ || balances) {
+  if (!general_cause().empty()) {
     return true;
   }
   Names named = resources_;
@@ -274,9 +280,8 @@ bool Causes::strands(const Node& remote) const {
 }
 
 bool Causes::explain_fencing(const Node& node) const {
-  // That timeout also expires for a node that boots.
-  return world_.scenario.sets("lost-daemon-timeout=0s") || nodes_.contains(node.id) ||
-         node.deserves_fencing || !node.is_enabled() || (node.is_remote() && strands(node));
+  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled() ||
+         (node.is_remote() && strands(node));
 }
 
 }  // namespace mainstay::simulation

@@ -8,6 +8,7 @@
 
 #include "core/model/cluster_event.h"
 #include "tests/simulation/oracle/action_log.h"
+#include "tests/simulation/oracle/check.h"
 
 namespace mainstay::simulation {
 
@@ -38,6 +39,10 @@ class Causes {
   void forget_if_settled();
 
   bool is_restart_seamless() const;
+  /// Whether any node may have been hidden from the cluster so far.
+  bool has_disturbed_a_node() const { return has_disturbed_a_node_; }
+  /// Names a present cause for which any resource may be stopped.
+  Exception general_cause() const;
   bool explain_withdrawal(const Action& action) const;
   bool explain_fencing(const Node& node) const;
 
@@ -56,6 +61,7 @@ class Causes {
   Names failed_;                  ///< A cleanup or an expiry may move these back at any later time.
   bool has_failed_node_ = false;  ///< The same for all resources.
   NodeSet nodes_;                 ///< These may be fenced.
+  bool has_disturbed_a_node_ = false;
   TimePoint last_activity_;
 };
 

@@ -33,30 +33,50 @@ bool loses_state(const Args& args) {
 
 }  // namespace
 
-bool overlooks_failures(const Scenario& scenario) {
-  return scenario.sets("enabled=false") || scenario.sets("on-fail=ignore");
+Check Oracle::with_waiver(Check check) const {
+  check.exception = check.exception.empty() ? waiver_of(world_, check) : check.exception;
+  return check;
 }
 
-void Oracle::report(const std::string& promise, const std::string& text, const Plan* decided_in) {
-  if (!violation_ && !text.empty() && !is_waived(world_.scenario, promise)) {
-    world_.trace("VIOLATION of {}: {}", promise, text);
-    violation_ = {promise, text, decided_in == nullptr ? "" : decided_in->input};
+void Oracle::record(const Check& check) {
+  const std::string& only = world_.options.promise;
+  if (violation_ || (!only.empty() && only != check.promise)) {
+    return;
   }
+  const Exception exception = with_waiver(check).exception;
+  coverage_[check.promise].insert(exception);
+  if (check.defect.empty()) {
+    return;
+  }
+  if (!exception.empty()) {
+    world_.trace("exception to {} ({}): {}", check.promise, exception, check.defect);
+    return;
+  }
+  world_.trace("VIOLATION of {}: {}", check.promise, check.defect);
+  violation_ = {std::string(check.promise), check.defect,
+                check.decided_in == nullptr ? "" : check.decided_in->input};
 }
 
-void Oracle::report_lasting(const std::string& promise, const std::string& text) {
-  for (const Node& node : world_.nodes) {
-    if (node.daemon && node.daemon->controller() != nullptr) {
-      world_.trace("{} shows as blocked: {}", node.name,
-                   join(node.daemon->controller()->info().blocked, " | "));
-    }
+void Oracle::record_lasting(const Checks& checks, const std::string& when) {
+  if (violation_) {
+    return;
+  }
+  for (Check check : checks) {
+    check.defect += check.defect.empty() ? "" : when;
+    check.decided_in = check.promise == "durability" ? nullptr : world_.plans.last();
+    record(check);
   }
   if (!violation_) {
-    report(promise, text, promise == "durability" ? nullptr : world_.plans.last());
-    if (violation_) {
-      // The colocations are checked only if the status is true.
-      violation_->may_be_falsified =
-          promise == "status" || (promise == "recovery" && (had_fault_ || has_lost_state_));
+    return;
+  }
+  // The colocations come last, so their violation implies a true status.
+  violation_->may_be_falsified =
+      violation_->promise == "status" ||
+      (violation_->promise == "recovery" && (had_fault_ || has_lost_state_));
+  for (const Node& node : world_.nodes) {
+    if (node.controller() != nullptr) {
+      world_.trace("{} shows as blocked: {}", node.name,
+                   join(node.controller()->info().blocked, " | "));
     }
   }
 }
@@ -64,17 +84,17 @@ void Oracle::report_lasting(const std::string& promise, const std::string& text)
 void Oracle::on_fault(Duration duration) {
   had_fault_ = true;
   end_of_faults_ = std::max(end_of_faults_, world_.loop.now() + duration);
-  if (overlooks_failures(world_.scenario)) {
-    require_cleanup(end_of_faults_);
-  }
+  world_.failures.on_fault(end_of_faults_);
 }
 
-void Oracle::on_hand_over(const Node& node) {
+void Oracle::on_hand_over(const Node& node, Exception exception) {
+  Check check{.promise = "restart", .exception = exception};
   for (const Action& action : world_.actions.running()) {
     if (action.node == node.id && action.changes_state()) {
-      report("restart", formatted("a graceful restart interrupts the {}", action.text()));
+      check.defect = formatted("a graceful restart interrupts the {}", action.text());
     }
   }
+  record(check);
 }
 
 /// The marks of a resource are removed with it.
@@ -108,9 +128,9 @@ Action Oracle::action_of(const Node& node, const model::ActionRequest& request) 
 
 void Oracle::on_request(const Node& node, const model::ActionRequest& request) {
   if (request.interval == Duration{0}) {
-    const Action action = action_of(node, request);
-    const Disorder disorder = concurrent_action(world_, action);
-    report("one-action", disorder.text, disorder.is_within_plan ? action.plan : nullptr);
+    for (const Check& check : check_exclusion(world_, action_of(node, request))) {
+      record(check);
+    }
   }
 }
 
@@ -119,13 +139,15 @@ void Oracle::before_action(const Node& node, const model::ActionRequest& request
     return;
   }
   const Action action = action_of(node, request);
-  const Disorder disorder = broken_order(world_, action);
-  report("order", disorder.text, disorder.is_within_plan ? action.plan : nullptr);
+  for (const Check& check : check_order(world_, action)) {
+    record(check);
+  }
   const auto service = node.services.find(request.resource);
   if (service != node.services.end() &&
       (action.task == "stop" || (action.task == "demote" && service->second.promoted)) &&
       !world_.causes.explain_withdrawal(action)) {
-    report("needless-disruption", formatted("the {} has no cause", action.text()));
+    record(
+        {"needless-disruption", action.resource, formatted("the {} has no cause", action.text())});
   }
 }
 
@@ -143,33 +165,14 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
     world_.causes.extend(outcome.took);
   }
   if (actions_forbidden_ && action != "monitor") {
-    report("restart", formatted("a daemon restart causes {} of {} on {}", action, request.resource,
-                                node.name));
+    record(
+        {"restart", primitive_of(request.resource),
+         formatted("a daemon restart causes {} of {} on {}", action, request.resource, node.name)});
   }
   if (action != "monitor") {
     last_change_ = world_.loop.now() + outcome.took;
   }
-  // The service of an interrupted start may come up later, and only a probe after that finds it.
-  if (action == "start" && overlooks_failures(world_.scenario)) {
-    last_failure_ = std::max(last_failure_, last_change_);
-  }
-  const bool failed = outcome.exit_code != model::kOcfOk &&
-                      (action != "monitor" || outcome.exit_code == model::kOcfErrGeneric ||
-                       outcome.status == model::OperationStatus::not_installed);
-  const bool blocks = action == "stop" && !can_fence(world_.scenario);
-  const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
-                    outcome.status != model::OperationStatus::not_installed;
-  // Only fencing would have erased the fail count of the earlier stop.
-  const bool keeps_ban = action == "stop" && !failed && node.deserves_fencing &&
-                         !world_.scenario.has("failure-timeout");
-  if ((failed && (blocks || bans)) || keeps_ban) {
-    require_cleanup(world_.loop.now() + outcome.took);
-  }
-}
-
-void Oracle::require_cleanup(TimePoint after) {
-  needs_cleanup_ = true;
-  last_failure_ = std::max(last_failure_, after);
+  world_.failures.on_action(node, request, outcome);
 }
 
 void Oracle::on_recorded(const model::ResourceEvent& result) {
@@ -188,50 +191,12 @@ void Oracle::on_recorded(const model::ResourceEvent& result) {
     return;
   }
   world_.causes.on_failure(result);
-  // The connection to a guest has no agent, and its failed start bans it like any other resource.
-  // A remote node's return clears that failure only if a member remembers the start.
-  const NodeId remote = node_id(result.resource);
-  const bool stays_banned = !container_of(remote).empty() ||
-                            (remote >= kFirstRemoteNode && world_.scenario.sets("--all"));
-  if (result.task == "start" && stays_banned && !world_.scenario.has("failure-timeout")) {
-    require_cleanup(world_.loop.now());
-  }
-  // With these options, one failure bans, blocks or stops the resource until a cleanup.
-  for (const char* option : {"migration-threshold=", "multiple-active=", "on-fail=block",
-                             "on-fail=stop", "on-fail=standby", "on-fail=ignore"}) {
-    if (world_.scenario.sets(option)) {
-      require_cleanup(world_.loop.now());
-    }
-  }
-}
-
-void Oracle::on_unanswered(const std::string& action) {
-  // A guest in maintenance is not fenced.
-  const bool stays_failed =
-      !can_fence(world_.scenario) || !world_.plans.configurations().back().manages_everything();
-  // A remote node that returns before it is fenced keeps its fail count.
-  const bool bans = action.starts_with("start ") ||
-                    (action.starts_with("stop ") && node_id(split(action).back()) >= kGuestNode);
-  if ((action.starts_with("stop ") && stays_failed) ||
-      (bans && !world_.scenario.has("failure-timeout"))) {
-    require_cleanup(world_.loop.now());
-  }
+  world_.failures.on_failure(result);
 }
 
 bool Oracle::is_quiet() const {
   const Duration expiry = world_.scenario.has("failure-timeout") ? kFailureTimeout : Duration{0};
   return world_.loop.now() > last_change_ + kMonitorInterval + expiry;
-}
-
-bool Oracle::take_cleanup_request() {
-  // A cleanup that interrupts the recovery from a failure makes the next probe report it again.
-  const std::chrono::seconds patience{cleanups_ < 5 ? 1 : 40};
-  if (!needs_cleanup_ || world_.loop.now() <= last_failure_ + patience) {
-    return false;
-  }
-  needs_cleanup_ = false;
-  ++cleanups_;
-  return true;
 }
 
 void Oracle::on_fenced(const Node& node) {
@@ -249,7 +214,7 @@ void Oracle::on_fenced(const Node& node) {
   // An added node is unseen, too, unless a running cluster of 0.3.0 or later sees it being added.
   // So is a remote node whose connection the configuration does not allow to start.
   const bool restarts_all =
-      std::ranges::count(world_.scenario.steps, Args{"restart", "--all"}, &Step::args) > 0;
+      std::ranges::count(world_.so_far.steps, Args{"restart", "--all"}, &Step::args) > 0;
   const bool may_be_unseen =
       node.is_remote()
           ? !world_.links.was_ever_connected(node.id) ||
@@ -257,27 +222,38 @@ void Oracle::on_fenced(const Node& node) {
                                                   world_.corosync.nodelist(), node.id))
           : node.id > node_count(world_.scenario) &&
                 (predates_0_3(world_.scenario) || world_.scenario.has("cold") || restarts_all);
-  if (!had_fault_ && !any_stopped && !may_be_unseen) {
-    report("needless-fencing", formatted("{} is fenced without any fault", node.name));
+  if (!had_fault_) {
+    record({"needless-fencing", kAnyResource,
+            formatted("{} is fenced without any fault", node.name),
+            first_of({{any_stopped, "cluster stop was used"},
+                      {may_be_unseen, "the node may be unseen"}})});
   }
-  if (node.is_up() && !may_be_unseen && !world_.causes.explain_fencing(node)) {
-    report("needless-disruption", formatted("the fencing of {} has no cause", node.name));
+  if (node.is_up() && !world_.causes.explain_fencing(node)) {
+    // That timeout also expires for a node that boots.
+    const bool is_impatient = world_.so_far.sets("lost-daemon-timeout=0s");
+    record({"needless-disruption", kAnyResource,
+            formatted("the fencing of {} has no cause", node.name),
+            first_of({{may_be_unseen, "the node may be unseen"},
+                      {is_impatient, "lost-daemon-timeout=0s"}})});
   }
 }
 
 void Oracle::on_acknowledged(const Node& node, const Args& args) {
-  // Until the upgrade to 0.3.0 is complete, changes are acknowledged by weaker rules.
-  const bool is_upgraded = controller::supports(node.daemon->controller()->info().level,
-                                                controller::Feature::store_failures);
   const bool is_removed =
       std::ranges::any_of(args, [this](const std::string& id) { return removed_.contains(id); });
-  if (const std::string evidence = evidence_of(args);
-      is_upgraded && !is_removed && !evidence.empty()) {
-    acknowledged_[evidence] = join(args, " ");
-    check_stored(evidence);
-    if (args[1] == "create") {
-      created_.push_back(args[2]);
-    }
+  const std::string evidence = evidence_of(args);
+  if (is_removed || evidence.empty()) {
+    return;
+  }
+  // Until the upgrade to 0.3.0 is complete, changes are acknowledged by weaker rules.
+  if (!controller::supports(node.controller()->info().level, controller::Feature::store_failures)) {
+    record({.promise = "durability", .exception = "a node runs 0.1.0 or 0.2.0"});
+    return;
+  }
+  acknowledged_[evidence] = join(args, " ");
+  check_stored(evidence);
+  if (args[1] == "create") {
+    created_.push_back(args[2]);
   }
 }
 
@@ -291,83 +267,63 @@ void Oracle::check_stored(const std::string& evidence) {
     }
   }
   const bool quorum_shrinks = world_.scenario.setting("quorum") == "last_man_standing";
-  if (without.size() > (quorum_shrinks ? all.size() - 1 : all.size() / 2)) {
-    report("durability", formatted("`{}` is acknowledged before it is on the disks of {}",
-                                   acknowledged_.at(evidence), list_of(without)));
-  }
+  const bool is_safe = without.size() <= (quorum_shrinks ? all.size() - 1 : all.size() / 2);
+  report("durability", is_safe ? ""
+                               : formatted("`{}` is acknowledged before it is on the disks of {}",
+                                           acknowledged_.at(evidence), list_of(without)));
 }
 
 void Oracle::check_exclusive(const Node& changed) {
-  if (!can_fence(world_.scenario) && !world_.scenario.has_expectations()) {
-    return;
-  }
-  // A partition cannot learn which nodes a partition without quorum has cut off.
-  if (world_.scenario.setting("no-quorum-policy") == "ignore" &&
-      world_.corosync.nodelist().size() > 2 && !fabric_devices(world_.scenario).empty()) {
-    return;
-  }
   for (const auto& [instance, service] : changed.services) {
     const std::string resource = primitive_of(instance);
     const bool promoted = resource == kPromotable && service.promoted;
     const bool is_anonymous =
         instance == kPromotable || instance == kPing || instance == "W" || instance == "X";
+    if (is_anonymous && !promoted) {
+      continue;
+    }
     NodeSet nodes = world_.nodes_with(resource, promoted ? "Promoted" : "");
     std::erase_if(nodes, [&, &name = instance](NodeId id) {
       const Node& node = world_.node(id);
       return !node.reaches_data() || !node.services.contains(name);
     });
-    if (nodes.size() > 1 &&
-        (!is_anonymous ||
-         (promoted && nodes.size() > world_.scenario.largest("promoted-max", 1)))) {
-      report("split-brain", formatted("{} is {} on {}", instance, promoted ? "promoted" : "active",
-                                      list_of(nodes)));
-    }
+    const std::size_t most = is_anonymous ? world_.so_far.largest("promoted-max", 1) : 1;
+    record({"split-brain", resource,
+            nodes.size() <= most ? ""
+                                 : formatted("{} is {} on {}", instance,
+                                             promoted ? "promoted" : "active", list_of(nodes))});
   }
 }
 
-std::string Oracle::lost_change() const {
-  for (const NodeId id : world_.corosync.nodelist()) {
+Checks Oracle::check_disks(const NodeSet& nodes) const {
+  Checks checks;
+  for (const NodeId id : nodes) {
     for (const auto& [evidence, command] : acknowledged_) {
-      if (world_.node(id).stored_cib().find(evidence) == std::string::npos) {
-        return formatted("`{}` was acknowledged and is not on the disk of {}", command,
-                         node_name(id));
-      }
+      const bool is_stored = world_.node(id).stored_cib().find(evidence) != std::string::npos;
+      checks.push_back(
+          with_waiver({"durability",
+                       {},
+                       is_stored ? ""
+                                 : formatted("`{}` was acknowledged and is not on the disk of {}",
+                                             command, node_name(id))}));
     }
   }
-  return {};
+  return checks;
 }
 
-std::string Oracle::missing_recovery(const Configuration& configuration,
-                                     const NodeSet& nodes) const {
+Checks Oracle::check_created(const Configuration& configuration) const {
   // Stopped nodes may have the only copies of a new resource; the final check requires it.
   const bool any_stopped = std::ranges::any_of(
       world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
+  Checks checks;
   for (const std::string& id : created_) {
-    if (!configuration.primitives.contains(id) && !any_stopped) {
-      return id + " is not configured";
-    }
+    checks.push_back(
+        {"recovery",
+         {},
+         configuration.primitives.contains(id) ? "" : id + " is not configured",
+         any_stopped ? "a stopped node may have the only copy of a new resource" : ""});
   }
-  if (std::string missing = missing_resource(world_, configuration, nodes); !missing.empty()) {
-    return missing;
-  }
-  int level = controller::kLevel;
-  for (const Node& node : world_.nodes) {
-    level = node.daemon && nodes.contains(node.id) ? std::min(level, node.daemon->level()) : level;
-  }
-  for (const NodeId id : nodes) {
-    const Node& node = world_.node(id);
-    if (!node.daemon || node.daemon->controller() == nullptr ||
-        !node.daemon->controller()->info().idle) {
-      return node.name + " is not an idle member";
-    }
-    if (node.daemon->has_open_requests()) {
-      return node.name + " has not answered a request";
-    }
-    if (node.daemon->controller()->info().level < level) {
-      return node.name + " uses an older protocol level than all members support";
-    }
-  }
-  return {};
+  return checks;
 }
 
 }  // namespace mainstay::simulation

@@ -4,10 +4,16 @@
 #include <algorithm>
 
 #include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/oracle/recovery_check.h"
 #include "tests/simulation/world/world.h"
 
 namespace mainstay::simulation {
 namespace {
+
+constexpr Exception kHidden = "a fault or a restart has hidden a node";
+constexpr Exception kLoop = "the orderings form a loop";
+constexpr Exception kCloneMin = "clone-min";
+constexpr Exception kRestartingInstance = "an instance restarts because of its predecessor";
 
 /// Whether the node has been an ordinary part of the cluster since the plan was made.
 bool is_steady(World& world, NodeId id, const Plan& plan) {
@@ -50,19 +56,6 @@ bool awaits_all_instances(const Configuration& configuration, const Ordering& or
   return configuration.primitives.at(ordering.first).fewest_instances() == 0;
 }
 
-bool is_ordered(const Configuration& configuration, const Action& earlier, const Action& later) {
-  return std::ranges::any_of(configuration.orderings, [&](const Ordering& ordering) {
-    return puts_before(ordering, earlier, later) && awaits_all_instances(configuration, ordering);
-  });
-}
-
-bool is_serialized(const Configuration& configuration, const Action& one, const Action& other) {
-  return std::ranges::any_of(configuration.orderings, [&](const Ordering& ordering) {
-    return ordering.kind == Ordering::Kind::serialize && puts_before(ordering, one, other) &&
-           awaits_all_instances(configuration, ordering);
-  });
-}
-
 /// The orderings that every clone has without any constraint.
 bool is_implied(const Action& earlier, const Action& later) {
   return earlier.resource == later.resource &&
@@ -73,33 +66,49 @@ bool is_implied(const Action& earlier, const Action& later) {
 
 /// Pacemaker plans nothing while an action runs. An ordering therefore protects a running action if
 /// it is in the configuration of either plan, whatever has been added or removed in between.
-Disorder overtaken_action(World& world, const Action& action) {
+void check_running(World& world, const Action& action, Checks& checks) {
   const bool is_without_corosync =
       !world.node(action.node).is_remote() && !world.corosync.is_running(action.node);
   for (const Action& running : world.actions.running()) {
-    if (running.plan == nullptr || running.plan->ignores_orderings ||
-        running.plan->time > action.plan->time || !can_await(world, action, running.node) ||
-        (is_without_corosync && running.plan != action.plan)) {
+    if (running.plan == nullptr || running.plan->time > action.plan->time) {
       continue;
     }
+    const auto add = [&](bool awaits_all) {
+      checks.push_back(
+          {"order", action.resource,
+           formatted("the {} begins during the {}", action.text(), running.text()),
+           first_of({{running.plan->ignores_orderings, kLoop},
+                     {!can_await(world, action, running.node), kHidden},
+                     {is_without_corosync && running.plan != action.plan, "corosync has died"},
+                     {!awaits_all, kCloneMin}}),
+           running.plan == action.plan ? action.plan : nullptr});
+    };
+    if (is_implied(running, action)) {
+      add(true);
+    }
     for (const Plan* plan : {running.plan, action.plan}) {
-      if (is_implied(running, action) || is_ordered(*plan->configuration, running, action) ||
-          is_serialized(*plan->configuration, action, running)) {
-        return {formatted("the {} begins during the {}", action.text(), running.text()),
-                running.plan == action.plan};
+      for (const Ordering& ordering : plan->configuration->orderings) {
+        if (puts_before(ordering, running, action) || (ordering.kind == Ordering::Kind::serialize &&
+                                                       puts_before(ordering, action, running))) {
+          add(awaits_all_instances(*plan->configuration, ordering));
+        }
       }
     }
   }
-  return {};
 }
 
-Disorder reversed_pair(World& world, const Action& action) {
+void check_begun(World& world, const Action& action, Checks& checks) {
+  const Configuration& configuration = *action.plan->configuration;
   for (const Action& begun : world.actions.begun_in(action.plan)) {
-    if (action.changes_state() && is_ordered(*action.plan->configuration, action, begun)) {
-      return {formatted("the {} began before the {}", begun.text(), action.text()), true};
+    for (const Ordering& ordering : configuration.orderings) {
+      if (action.changes_state() && puts_before(ordering, action, begun)) {
+        checks.push_back({"order", action.resource,
+                          formatted("the {} began before the {}", begun.text(), action.text()),
+                          awaits_all_instances(configuration, ordering) ? "" : kCloneMin,
+                          action.plan});
+      }
     }
   }
-  return {};
 }
 
 bool requires_same_node(const Configuration& configuration, const Ordering& ordering) {
@@ -122,7 +131,7 @@ bool has_mandatory_predecessor(const Configuration& configuration, const std::st
 }
 
 /// For a start or a promotion.
-std::string missing_predecessor(World& world, const Action& action, const Ordering& ordering) {
+Checks check_predecessor(World& world, const Action& action, const Ordering& ordering) {
   const NodeSet nodes = world.actions.completed(ordering.first_action, ordering.first);
   const bool is_met = requires_same_node(*action.plan->configuration, ordering)
                           ? nodes.contains(action.node)
@@ -130,25 +139,29 @@ std::string missing_predecessor(World& world, const Action& action, const Orderi
   const bool may_restart = ordering.first_action == "promote" &&
                            world.actions.was_demoted(ordering.first) &&
                            has_mandatory_predecessor(*action.plan->configuration, ordering.first);
+  if (is_met) {
+    return {};
+  }
   // A node that resumes after a hang runs the actions that the cluster has given up on.
-  return is_met || may_restart || !awaits_all_instances(*action.plan->configuration, ordering) ||
-                 !is_steady(world, action.node, *action.plan)
-             ? ""
-             : formatted("the {} begins without the {} of {}", action.text(), ordering.first_action,
-                         ordering.first);
+  return {{"order", action.resource,
+           formatted("the {} begins without the {} of {}", action.text(), ordering.first_action,
+                     ordering.first),
+           first_of({{may_restart, kRestartingInstance},
+                     {!awaits_all_instances(*action.plan->configuration, ordering), kCloneMin},
+                     {!is_steady(world, action.node, *action.plan), kHidden}})}};
 }
 
 /// A failure that does not lead to fencing, or that the node survives, can leave a resource on the
 /// node unmanaged.
 bool is_blocked(World& world, NodeId id) {
-  return world.scenario.sets("on-fail=block") ||
+  return world.so_far.sets("on-fail=block") ||
          (world.node(id).deserves_fencing &&
           (!can_fence(world.scenario) || world.node(id).cut_off_since_boot));
 }
 
 /// For a stop or a demotion. As in Pacemaker, a change of one clone instance restarts only the
 /// dependents that are bound to its node, and no instance is demoted because its predecessor moves.
-std::string abandoned_dependent(World& world, const Action& action, const Ordering& ordering) {
+Checks check_dependents(World& world, const Action& action, const Ordering& ordering) {
   const Configuration& configuration = *action.plan->configuration;
   const bool demotes = action.task == "demote";
   const Ordering inverse{demotes ? "promote" : "start",
@@ -158,84 +171,105 @@ std::string abandoned_dependent(World& world, const Action& action, const Orderi
                          ordering.kind,
                          ordering.is_local};
   const Primitive& provider = configuration.primitives.at(action.resource);
+  Checks checks;
   if (!world.nodes_with(action.resource, demotes ? "Promoted" : "").contains(action.node) ||
-      ordering.first_action == "demote" || !configuration.manages(ordering.first) ||
-      action.instance != action.resource || !awaits_all_instances(configuration, inverse) ||
-      (provider.is_cloned && !requires_same_node(configuration, inverse)) ||
-      (demotes && has_mandatory_predecessor(configuration, action.resource))) {
-    return {};
+      ordering.first_action == "demote") {
+    return checks;
   }
+  const bool is_unbound = action.instance != action.resource ||
+                          (provider.is_cloned && !requires_same_node(configuration, inverse));
   for (const NodeId id : world.nodes_with(ordering.first, "")) {
-    if ((!provider.is_cloned || id == action.node) && can_await(world, action, id) &&
-        !configuration.node_has(id, "maintenance") && !is_blocked(world, id)) {
-      return formatted("the {} begins before the stop of {} on {}", action.text(), ordering.first,
-                       node_name(id));
+    if (provider.is_cloned && id != action.node) {
+      continue;
     }
+    const bool is_unmanaged = !configuration.manages(ordering.first) ||
+                              configuration.node_has(id, "maintenance") || is_blocked(world, id);
+    checks.push_back(
+        {"order", action.resource,
+         formatted("the {} begins before the stop of {} on {}", action.text(), ordering.first,
+                   node_name(id)),
+         first_of({{is_unbound, "the dependent is not bound to the clone instance"},
+                   {is_unmanaged, "the dependent is unmanaged or blocked"},
+                   {!awaits_all_instances(configuration, inverse), kCloneMin},
+                   {demotes && has_mandatory_predecessor(configuration, action.resource),
+                    kRestartingInstance},
+                   {!can_await(world, action, id), kHidden}})});
   }
-  return {};
+  return checks;
 }
 
-Disorder unmet_condition(World& world, const Action& action) {
+void check_conditions(World& world, const Action& action, Checks& checks) {
   const bool withdraws = action.task == "stop" || action.task == "demote";
   for (const Ordering& ordering : action.plan->configuration->orderings) {
-    if (ordering.kind == Ordering::Kind::mandatory && ordering.then == action.resource &&
-        ordering.then_action == action.task) {
-      const auto check = withdraws ? abandoned_dependent : missing_predecessor;
-      if (std::string text = check(world, action, ordering); !text.empty()) {
-        return {std::move(text),
-                !world.actions.has_outlived_its_plan(ordering.first, *action.plan)};
+    if (ordering.then != action.resource || ordering.then_action != action.task) {
+      continue;
+    }
+    checks.push_back({"order", action.resource});  // The tally counts an ordering that holds.
+    if (ordering.kind == Ordering::Kind::mandatory) {
+      for (Check& check :
+           (withdraws ? check_dependents : check_predecessor)(world, action, ordering)) {
+        check.decided_in = world.actions.has_outlived_its_plan(ordering.first, *action.plan)
+                               ? nullptr
+                               : action.plan;
+        checks.push_back(std::move(check));
       }
     }
   }
-  return {};
 }
 
 }  // namespace
 
-Disorder broken_order(World& world, const Action& beginning) {
-  if (beginning.plan == nullptr || beginning.plan->ignores_orderings ||
-      beginning.task == "monitor") {
-    return {};
+Checks check_order(World& world, const Action& beginning) {
+  Checks checks;
+  if (beginning.plan == nullptr || beginning.task == "monitor") {
+    return checks;
   }
-  for (const auto check : {overtaken_action, reversed_pair, unmet_condition}) {
-    if (Disorder found = check(world, beginning); !found.text.empty()) {
-      return found;
-    }
+  for (const auto add : {check_running, check_begun, check_conditions}) {
+    add(world, beginning, checks);
   }
-  return {};
+  for (Check& check : checks) {
+    check.exception = beginning.plan->ignores_orderings ? kLoop : check.exception;
+  }
+  return checks;
 }
 
-Disorder concurrent_action(World& world, const Action& requested) {
-  if (requested.plan == nullptr || !requested.changes_state() ||
-      !is_steady(world, requested.node, *requested.plan)) {
+Checks check_exclusion(World& world, const Action& requested) {
+  if (requested.plan == nullptr || !requested.changes_state()) {
     return {};
   }
   for (const Action& running : world.actions.running()) {
     if (running.node == requested.node && running.instance == requested.instance &&
         running.changes_state()) {
-      return {formatted("the {} is requested during the {}", requested.text(), running.text()),
-              running.plan == requested.plan};
+      return {{"one-action", requested.resource,
+               formatted("the {} is requested during the {}", requested.text(), running.text()),
+               is_steady(world, requested.node, *requested.plan) ? "" : kHidden,
+               running.plan == requested.plan ? requested.plan : nullptr}};
     }
   }
-  return {};
+  return {{"one-action", requested.resource}};
 }
 
-std::string broken_colocation(World& world, const Configuration& configuration,
-                              const NodeSet& online) {
+Checks check_colocations(World& world, const Configuration& configuration, const NodeSet& members) {
+  const NodeSet online = world.with_remotes(members);
+  Checks checks;
   for (const Colocation& colocation : configuration.colocations) {
-    if (!colocation.is_mandatory() || !configuration.manages_everything()) {
+    if (!colocation.is_mandatory()) {
       continue;
     }
     const NodeSet primaries = world.nodes_with(colocation.primary, colocation.primary_role);
     for (const NodeId id : world.nodes_with(colocation.dependent, colocation.dependent_role)) {
-      if (online.contains(id) && primaries.contains(id) == colocation.separates()) {
-        return formatted("{} runs {} {} on {}", colocation.dependent,
-                         colocation.separates() ? "with" : "without", colocation.primary,
-                         node_name(id));
+      if (online.contains(id)) {
+        checks.push_back({"order", colocation.dependent,
+                          primaries.contains(id) != colocation.separates()
+                              ? ""
+                              : formatted("{} runs {} {} on {}", colocation.dependent,
+                                          colocation.separates() ? "with" : "without",
+                                          colocation.primary, node_name(id)),
+                          freeze_of(world, configuration, members, colocation.dependent)});
       }
     }
   }
-  return {};
+  return checks;
 }
 
 }  // namespace mainstay::simulation

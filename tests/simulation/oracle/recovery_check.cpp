@@ -2,6 +2,7 @@
 #include "tests/simulation/oracle/recovery_check.h"
 
 #include <algorithm>
+#include <cstdint>
 
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/world/world.h"
@@ -17,35 +18,75 @@ class Requirements {
         members_(members),
         online_(world.with_remotes(members)) {}
 
-  std::string defect_of(const std::string& id) const {
+  void check(const std::string& id, Checks& checks) const {
     const Primitive& resource = configuration_.primitives.at(id);
-    const NodeSet active = holders(id, "");
-    const bool is_wrong =
-        active.empty() || (active.size() > 1 && !resource.is_cloned && !may_be_abandoned(active));
-    if (is_wrong && must_run(id)) {
-      return formatted("{} is active on {}", id, list_of(active));
+    if (!may_run(id)) {
+      return;
     }
-    if (id != kPromotable) {
-      return {};
+    const Exception frozen = freeze_of(id);
+    const auto add = [&](const char* role, const NodeSet& nodes, std::size_t most) {
+      const bool is_right = !nodes.empty() && nodes.size() <= most;
+      const bool is_abandoned = nodes.size() > most && may_be_abandoned(nodes);
+      checks.push_back({"recovery", id,
+                        is_right ? "" : formatted("{} is {} on {}", id, role, list_of(nodes)),
+                        is_abandoned ? "a remote node is lost without fencing" : frozen});
+    };
+    add("active", holders(id, ""), resource.is_cloned ? SIZE_MAX : 1);
+    if (id == kPromotable && may_be_promoted(id)) {
+      add("promoted", holders(id, "Promoted"), world_.so_far.largest("promoted-max", 1));
     }
-    const NodeSet promoted = holders(id, "Promoted");
-    const bool is_misplaced =
-        promoted.empty() || (promoted.size() > world_.scenario.largest("promoted-max", 1) &&
-                             !may_be_abandoned(promoted));
-    return is_misplaced && must_be_promoted(id)
-               ? formatted("{} is promoted on {}", id, list_of(promoted))
-               : "";
   }
 
-  bool must_run(const std::string& id) const {
-    const Primitive& resource = configuration_.primitives.at(id);
-    const bool has_no_instance = resource.has("clone-max=0") || resource.has("clone-node-max=0");
-    return !resource.has("target-role=Stopped") && !(resource.is_cloned && has_no_instance) &&
-           !configuration_.properties.contains("stop-all-resources=true") && !is_frozen(id) &&
-           !narrowed(id, "start", allowed_nodes(resource)).empty();
+  bool must_run(const std::string& id) const { return may_run(id) && freeze_of(id).empty(); }
+
+  /// An unmanaged resource stays as it is, and can hold the related resources in place.
+  Exception freeze_of(const std::string& id) const {
+    const auto may_hold_locks = [this](const Node* node) {
+      return world_.administrator.has_stopped(node->id) && !online_.contains(node->id);
+    };
+    const bool is_locked = world_.so_far.sets("shutdown-lock=true") &&
+                           std::ranges::any_of(world_.machines, may_hold_locks);
+    // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
+    const bool may_stay_locked = world_.so_far.sets("shutdown-lock=true") &&
+                                 world_.so_far.sets("stop") &&
+                                 !configuration_.primitives.at(id).banned.empty();
+    // A remote or guest node is in maintenance together with the node that runs its connection or
+    // its container.
+    const bool may_freeze_remotes = std::ranges::any_of(
+        configuration_.nodes,
+        [this](const auto& node) { return configuration_.node_has(node.first, "maintenance"); });
+    const auto holds_resources = [&](NodeId node) {
+      return configuration_.node_has(node, "maintenance") ||
+             (node >= kGuestNode &&
+              (may_freeze_remotes || !configuration_.manages(provider_of(node))));
+    };
+    Names needed{id};
+    if (id == provider_of(kReplicaNode)) {
+      needed.insert(container_of(kReplicaNode));
+    }
+    const Names related = configuration_.related_to(needed);
+    const auto is_unmanaged = [&](const std::string& each) {
+      return !configuration_.manages(each) ||
+             std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
+    };
+    return first_of(
+        {{std::ranges::any_of(related, is_unmanaged), "a related resource is unmanaged"},
+         {std::ranges::any_of(related, [this](const auto& each) { return awaits_stops(each); }),
+          "clone-min blocks a stop"},
+         {is_locked || may_stay_locked, "a node may hold a shutdown lock"},
+         {has_unrecoverable_guest(), "a container has failed in maintenance"},
+         {awaits_unseen_node() || awaits_unseen_guest(), "an unseen node is in maintenance"}});
   }
 
  private:
+  bool may_run(const std::string& id) const {
+    const Primitive& resource = configuration_.primitives.at(id);
+    const bool has_no_instance = resource.has("clone-max=0") || resource.has("clone-node-max=0");
+    return !resource.has("target-role=Stopped") && !(resource.is_cloned && has_no_instance) &&
+           !configuration_.properties.contains("stop-all-resources=true") &&
+           !narrowed(id, "start", allowed_nodes(resource)).empty();
+  }
+
   NodeSet holders(const std::string& id, const std::string& role) const {
     NodeSet nodes = world_.nodes_with(id, role);
     std::erase_if(nodes, [this](NodeId node) {
@@ -61,57 +102,19 @@ class Requirements {
     });
   }
 
-  bool must_be_promoted(const std::string& id) const {
+  bool may_be_promoted(const std::string& id) const {
     const Primitive& resource = configuration_.primitives.at(id);
     NodeSet nodes = holders(id, "");
     std::erase_if(nodes, [&](NodeId node) {
       return resource.unpromotable.contains(node) || !world_.node(node).has_promotion_score;
     });
-    return must_run(id) && !resource.has("target-role=Unpromoted") &&
-           !resource.has("promoted-max=0") && !resource.has("promoted-node-max=0") &&
-           !narrowed(id, "promote", nodes).empty();
-  }
-
-  /// An unmanaged resource stays as it is, and can hold the related resources in place.
-  bool is_frozen(const std::string& id) const {
-    const auto may_hold_locks = [this](const Node* node) {
-      return world_.administrator.has_stopped(node->id) && !online_.contains(node->id);
-    };
-    if (world_.scenario.sets("shutdown-lock=true") &&
-        std::ranges::any_of(world_.machines, may_hold_locks)) {
-      return true;
-    }
-    // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
-    const bool may_stay_locked = world_.scenario.sets("shutdown-lock=true") &&
-                                 world_.scenario.sets("stop") &&
-                                 !configuration_.primitives.at(id).banned.empty();
-    if (may_stay_locked || has_unrecoverable_guest() || awaits_unseen_node() ||
-        awaits_unseen_guest()) {
-      return true;
-    }
-    // A remote or guest node is in maintenance together with the node that runs its connection or
-    // its container.
-    const bool may_freeze_remotes = std::ranges::any_of(
-        configuration_.nodes,
-        [this](const auto& node) { return configuration_.node_has(node.first, "maintenance"); });
-    const auto holds_resources = [&](NodeId node) {
-      return configuration_.node_has(node, "maintenance") ||
-             (node >= kGuestNode &&
-              (may_freeze_remotes || !configuration_.manages(provider_of(node))));
-    };
-    Names needed{id};
-    if (id == provider_of(kReplicaNode)) {
-      needed.insert(container_of(kReplicaNode));
-    }
-    return std::ranges::any_of(configuration_.related_to(needed), [&](const std::string& each) {
-      return !configuration_.manages(each) || awaits_stops(each) ||
-             std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
-    });
+    return !resource.has("target-role=Unpromoted") && !resource.has("promoted-max=0") &&
+           !resource.has("promoted-node-max=0") && !narrowed(id, "promote", nodes).empty();
   }
 
   /// A node in maintenance is not fenced, so a cluster that has started without it waits for it.
   bool awaits_unseen_node() const {
-    return world_.scenario.sets("--all") &&
+    return world_.so_far.sets("--all") &&
            std::ranges::any_of(world_.corosync.nodelist(), [this](NodeId id) {
              return !members_.contains(id) && configuration_.node_has(id, "maintenance");
            });
@@ -122,7 +125,7 @@ class Requirements {
     const auto is_in_standby = [this](NodeId node) {
       return configuration_.node_has(node, "standby") || world_.administrator.has_set_standby(node);
     };
-    return world_.scenario.sets("--all") &&
+    return world_.so_far.sets("--all") &&
            std::ranges::any_of(world_.remotes, [&](const auto& entry) {
              const std::string container = container_of(entry.first);
              return std::ranges::any_of(world_.nodes_with(container, ""), is_in_standby) &&
@@ -234,16 +237,20 @@ class Requirements {
 
 }  // namespace
 
-std::string missing_resource(World& world, const Configuration& configuration,
-                             const NodeSet& members) {
+Checks check_resources(World& world, const Configuration& configuration, const NodeSet& members) {
   const Requirements requirements(world, configuration, members);
+  Checks checks;
   for (const auto& [id, resource] : configuration.primitives) {
-    if (std::string defect = resource.is_service ? requirements.defect_of(id) : "";
-        !defect.empty()) {
-      return defect;
+    if (resource.is_service) {
+      requirements.check(id, checks);
     }
   }
-  return {};
+  return checks;
+}
+
+Exception freeze_of(World& world, const Configuration& configuration, const NodeSet& members,
+                    const std::string& resource) {
+  return Requirements(world, configuration, members).freeze_of(resource);
 }
 
 bool may_stay_offline(World& world, const Configuration& configuration, const NodeSet& members,

@@ -1,46 +1,66 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/oracle/status_check.h"
 
-#include <map>
-#include <utility>
+#include <algorithm>
+#include <set>
 
 #include "core/report/status/status_view.h"
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/oracle/recovery_check.h"
+#include "tests/simulation/oracle/scope.h"
 #include "tests/simulation/world/cib_command.h"
 #include "tests/simulation/world/world.h"
 
 namespace mainstay::simulation {
 namespace {
 
-/// Sorted facts such as "node1 online" and "A started on node2".
-using Facts = std::set<std::string>;
+/// A resource is active on the node. Without a resource, the node is online.
+struct Fact {
+  std::string node;
+  std::string resource = {};
+  bool is_promoted = false;
+  auto operator<=>(const Fact&) const = default;
 
-std::string running_fact(const std::string& resource, bool promoted, const std::string& node) {
-  return formatted("{} {} on {}", resource, promoted ? "promoted" : "started", node);
-}
-
-Facts facts_of(const Node& node) {
-  Facts facts{node.name + " online"};
-  for (const auto& [resource, service] : node.services) {
-    facts.insert(running_fact(primitive_of(resource), service.promoted, node.name));
+  std::string text() const {
+    return resource.empty()
+               ? node + " online"
+               : formatted("{} {} on {}", resource, is_promoted ? "promoted" : "started", node);
   }
-  return facts;
-}
+};
+using Facts = std::set<Fact>;
 
-Facts true_facts(World& world, const NodeSet& members) {
+Facts true_facts(World& world, NodeSet members) {
+  // A node whose shutdown is blocked is still online.
+  for (const Node& node : world.nodes) {
+    if (node.controller() != nullptr && !node.is_alone() && world.corosync.is_quorate(node.id)) {
+      members.insert(node.id);
+    }
+  }
   Facts facts;
   for (const NodeId id : world.with_remotes(members)) {
-    facts.merge(facts_of(world.node(id)));
+    const Node& node = world.node(id);
+    facts.insert({node.name});
+    for (const auto& [resource, service] : node.services) {
+      facts.insert({node.name, primitive_of(resource), service.promoted});
+    }
   }
   return facts;
 }
 
-Facts shown_facts(const model::ClusterState& state) {
+struct Display {
   Facts facts;
+  Names unclean;  ///< Nodes.
+  Names failed;   ///< Resources.
+};
+
+Display display_of(const model::ClusterState& state) {
+  Display display;
   for (const model::NodeState& node : state.nodes) {
-    if (node.online) {
-      facts.insert(node.name + " online");
+    if (node.online && !node.pending && !node.absent) {
+      display.facts.insert({node.name});
+    }
+    if (node.unclean) {
+      display.unclean.insert(node.name);
     }
   }
   for (const model::Resource& resource : state.resources) {
@@ -48,82 +68,168 @@ Facts shown_facts(const model::ClusterState& state) {
         resource.is_remote) {
       continue;
     }
+    if (resource.failed) {
+      display.failed.insert(primitive_of(resource.base));
+    }
     for (const int index : resource.running_on) {
-      facts.insert(running_fact(primitive_of(resource.base), resource.role == model::Role::promoted,
-                                state.nodes.at(static_cast<std::size_t>(index)).name));
+      display.facts.insert({state.nodes.at(static_cast<std::size_t>(index)).name,
+                            primitive_of(resource.base), resource.role == model::Role::promoted});
     }
   }
-  return facts;
+  return display;
 }
 
-std::string first_missing(const Facts& all, const Facts& some) {
-  for (const std::string& fact : all) {
-    if (!some.contains(fact)) {
-      return fact;
+std::string disagreement(World& world, const NodeSet& members, const cib_edit::Snapshot& first) {
+  const std::string text = first.cib.compact_text();
+  for (const NodeId id : members) {
+    const controller::Controller& controller = *world.node(id).controller();
+    const controller::ClusterInfo info = controller.info();
+    if (!info.view.quorate) {
+      return node_name(id) + " shows no quorum";
+    }
+    if (info.dc != first.cluster->dc || controller.cib().compact_text() != text) {
+      return formatted("{} and {} have different states", node_name(*members.begin()),
+                       node_name(id));
     }
   }
   return {};
 }
 
+/// Where the cluster does not monitor, it shows the last state that it knows.
+class Exceptions {
+ public:
+  Exceptions(World& world, const Configuration& configuration, const Partition& partition,
+             const Display& display)
+      : world_(world), configuration_(configuration), partition_(partition), display_(display) {}
+
+  Exception to(const Fact& fact, bool is_true) const {
+    const NodeId id = node_id(fact.node);
+    const Exception of_node = id >= kGuestNode && world_.exists(id) ? to_remote(fact, is_true) : "";
+    // Only a recovery ends these two states, which the status marks as uncertain.
+    const bool may_stay_unclean =
+        !partition_.obstacle.empty() && display_.unclean.contains(fact.node);
+    return first_of({{!of_node.empty(), of_node},
+                     {may_stay_unclean, "the node is shown as unclean, and cannot recover"},
+                     {true, fact.resource.empty() ? "" : to_resource(fact)}});
+  }
+
+ private:
+  /// A remote node is in maintenance together with the node that runs its connection or container.
+  bool may_be_in_maintenance(NodeId id) const {
+    if (id < kGuestNode) {
+      return configuration_.node_has(id, "maintenance");
+    }
+    return !configuration_.manages(provider_of(id)) ||
+           std::ranges::any_of(configuration_.nodes, [this](const auto& node) {
+             return configuration_.node_has(node.first, "maintenance");
+           });
+  }
+
+  bool is_hindered(const std::string& resource) const {
+    return !partition_.obstacle.empty() ||
+           (!partition_.is_repaired && !world_.failures.holding(resource).empty());
+  }
+
+  Exception to_resource(const Fact& fact) const {
+    const std::string& id = fact.resource;
+    // Maintenance on either end of a live migration leaves it unfinished.
+    const bool migrates = concerns(world_, owners_of(world_, {"allow-migrate=true"}), id);
+    const auto holds_it = [&](const Fact& each) {
+      return migrates && each.resource == id && may_be_in_maintenance(node_id(each.node));
+    };
+    const bool is_unmanaged = !configuration_.manages(id) ||
+                              may_be_in_maintenance(node_id(fact.node)) ||
+                              std::ranges::any_of(display_.facts, holds_it);
+    const bool is_kept = !configuration_.primitives.contains(id) &&
+                         world_.so_far.sets("stop-removed-resources=false");
+    // As in Pacemaker, an instance is not monitored while its promotion is blocked.
+    const bool may_be_unmonitored = world_.so_far.sets("service-crash") &&
+                                    world_.plans.last() != nullptr &&
+                                    world_.plans.last()->has_blocked;
+    // With the history that 0.1.0 records, a failure can expire before its recovery has begun.
+    const bool may_forget = world_.so_far.sets("failure-timeout") &&
+                            std::ranges::any_of(world_.nodes, [](const Node& node) {
+                              return node.daemon && node.daemon->level() == 0;
+                            });
+    const std::string blocked =
+        join(world_.node(*partition_.members.begin()).controller()->info().blocked, " ");
+    const bool may_migrate =
+        blocked.find(formatted("live migration of {} from", id)) != std::string::npos;
+    return first_of({{is_unmanaged, "the resource is unmanaged"},
+                     {!partition_.is_repaired && may_migrate,
+                      "the source of a live migration is shown as unreachable"},
+                     {is_kept, "stop-removed-resources=false"},
+                     {may_forget, "failure-timeout, with 0.1.0"},
+                     {may_be_unmonitored, "a service has crashed, and an action is blocked"},
+                     {!partition_.is_repaired && world_.failures.may_be_overlooked(id),
+                      "an option hides failures"},
+                     {is_hindered(id) && display_.failed.contains(id),
+                      "the resource is shown as failed, and cannot recover"}});
+  }
+
+  Exception to_remote(const Fact& fact, bool is_true) const {
+    const Node& remote = world_.node(node_id(fact.node));
+    const bool tolerates_loss = !remote.daemon && (world_.so_far.sets("on-fail=block") ||
+                                                   world_.so_far.sets("on-fail=ignore"));
+    // Without fencing, the cluster assumes that a lost node runs nothing.
+    const bool is_unconnected =
+        is_true && !display_.facts.contains({fact.node}) &&
+        (fact.resource.empty() || !has_fencing(world_.scenario)) &&
+        (is_hindered(remote.name) ||
+         may_stay_offline(world_, configuration_, partition_.members, remote.id));
+    // A survivor of fabric fencing is connected, and is unfenced only when a resource requires it.
+    const bool has_survived =
+        remote.daemon && remote.cut_off_since_boot &&
+        (fact.resource.empty() ||
+         world_.nodes_with(fact.resource, fact.is_promoted ? "Promoted" : "Unpromoted")
+             .contains(remote.id));
+    return first_of(
+        {{may_be_in_maintenance(remote.id), "a remote node may be in maintenance"},
+         {tolerates_loss, "a remote node is down, with on-fail=block or on-fail=ignore"},
+         {is_unconnected, "the connection of a remote node may not run"},
+         {has_survived, "fabric fencing has cut off a remote node"}});
+  }
+
+  World& world_;
+  const Configuration& configuration_;
+  const Partition& partition_;
+  const Display& display_;
+};
+
 }  // namespace
 
-std::string untrue_status(World& world, const Configuration& configuration,
-                          const NodeSet& members) {
-  const Node& first = world.node(*members.begin());
-  const cib_edit::Snapshot snapshot = read_snapshot(first);
-  const std::string text = snapshot.cib.compact_text();
-  for (const NodeId id : members) {
-    const controller::Controller& controller = *world.node(id).daemon->controller();
-    const controller::ClusterInfo info = controller.info();
-    if (!info.view.quorate) {
-      return node_name(id) + " shows no quorum";
-    }
-    if (info.dc != snapshot.cluster->dc || controller.cib().compact_text() != text) {
-      return formatted("{} and {} have different states", first.name, node_name(id));
-    }
+Checks check_status(World& world, const Configuration& configuration, const Partition& partition) {
+  const cib_edit::Snapshot snapshot = read_snapshot(world.node(*partition.members.begin()));
+  // The status states that the node has not joined, and shows nothing else.
+  if (!partition.obstacle.empty() && !snapshot.cluster->synced) {
+    return {{.promise = "status", .exception = "the node cannot join"}};
   }
-  // In maintenance the cluster does not monitor, so it shows the last state that it knows. The same
-  // holds for a remote node whose failure it may not handle.
-  const bool tolerates_loss =
-      (world.scenario.sets("on-fail=block") || world.scenario.sets("on-fail=ignore")) &&
-      std::ranges::any_of(world.remotes, [](const auto& entry) { return !entry.second.daemon; });
-  // As in Pacemaker, an instance is not monitored while its promotion is blocked.
-  const bool may_be_unmonitored = world.scenario.sets("service-crash") &&
-                                  world.plans.last() != nullptr && world.plans.last()->has_blocked;
-  const bool keeps_deleted = world.scenario.sets("stop-removed-resources=false") &&
-                             std::ranges::any_of(world.scenario.steps, [](const Step& step) {
-                               return std::ranges::count(step.args, "delete") > 0;
-                             });
-  if (!configuration.manages_everything() || keeps_deleted || tolerates_loss ||
-      may_be_unmonitored) {
-    return {};
+  Checks checks{{"status", {}, disagreement(world, partition.members, snapshot)}};
+  if (checks[0].fails()) {
+    return checks;
   }
   const auto view = report::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
   if (!view) {
-    return view.error().context;
+    return {{"status", {}, view.error().context}};
   }
-  Facts shown = shown_facts(view->state);
-  Facts real = true_facts(world, members);
-  for (const auto& [id, remote] : world.remotes) {
-    const std::string online = remote.name + " online";
-    if (!shown.contains(online) && may_stay_offline(world, configuration, members, id)) {
-      // Without fencing, the cluster assumes that a lost node runs nothing.
-      std::erase_if(real, [&, &name = remote.name](const std::string& fact) {
-        return fact == online || (!has_fencing(world.scenario) && fact.ends_with(" on " + name));
-      });
+  const Display display = display_of(view->state);
+  const Facts real = true_facts(world, partition.members);
+  const Exceptions exceptions(world, configuration, partition, display);
+  const auto add = [&](const Fact& fact, const char* defect) {
+    const bool is_of_remote = fact.resource.empty() && node_id(fact.node) >= kGuestNode;
+    checks.push_back({"status", is_of_remote ? provider_of(node_id(fact.node)) : fact.resource,
+                      defect == nullptr ? "" : defect + fact.text(),
+                      exceptions.to(fact, real.contains(fact))});
+  };
+  for (const Fact& fact : display.facts) {
+    add(fact, real.contains(fact) ? nullptr : "status wrongly shows ");
+  }
+  for (const Fact& fact : real) {
+    if (!display.facts.contains(fact)) {
+      add(fact, "status does not show ");
     }
-    // A survivor of fabric fencing is connected, and is unfenced only when a resource requires it.
-    if (remote.daemon && remote.cut_off_since_boot) {
-      for (const std::string& fact : facts_of(remote)) {
-        shown.erase(fact);
-      }
-    }
   }
-  if (const std::string fact = first_missing(shown, real); !fact.empty()) {
-    return "status wrongly shows " + fact;
-  }
-  const std::string hidden = first_missing(real, shown);
-  return hidden.empty() ? "" : "status does not show " + hidden;
+  return checks;
 }
 
 }  // namespace mainstay::simulation

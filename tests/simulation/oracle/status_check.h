@@ -2,16 +2,12 @@
 // Compares what `mainstay status` shows with the true state of the simulated world.
 #pragma once
 
-#include <string>
-
 #include "tests/simulation/oracle/configuration.h"
+#include "tests/simulation/oracle/partition_check.h"
 
 namespace mainstay::simulation {
 
-struct World;
-
-/// Names a difference on one of `members`, which form a settled quorate partition; empty if there
-/// is none.
-std::string untrue_status(World& world, const Configuration& configuration, const NodeSet& members);
+/// Checks that the members agree, and each node and resource that they show or must show.
+Checks check_status(World& world, const Configuration& configuration, const Partition& partition);
 
 }  // namespace mainstay::simulation

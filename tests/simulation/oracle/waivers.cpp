@@ -5,70 +5,113 @@
 #include <array>
 
 #include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/oracle/scope.h"
+#include "tests/simulation/world/world.h"
 
 namespace mainstay::simulation {
 namespace {
 
+/// These options are harmless until the cluster may have lost sight of a node.
+Exception unfenced_failover(const World& world, const std::string& resource) {
+  const Scenario& scenario = world.so_far;
+  if (resource.empty() || !world.causes.has_disturbed_a_node()) {
+    return {};
+  }
+  // A partition cannot learn which nodes a partition without quorum has cut off.
+  const bool fences_blindly = scenario.setting("no-quorum-policy") == "ignore" &&
+                              world.corosync.nodelist().size() > 2 &&
+                              !fabric_devices(scenario).empty();
+  return first_of(
+      {{!has_fencing(scenario), "stonith-enabled=false"},
+       {!can_fence(scenario), "0.1.0 cannot fence"},
+       {scenario.sets("startup-fencing=false"), "startup-fencing=false"},
+       {fences_blindly, "no-quorum-policy=ignore with fabric fencing"},
+       {concerns(world, owners_of(world, {"requires=quorum", "requires=nothing"}), resource),
+        "requires=quorum or requires=nothing"}});
+}
+
+/// A failed action is taken for a successful one.
+Exception ignored_failure(const World& world, const Check& check) {
+  const Names owners = owners_of(world, {"on-fail=ignore"});
+  const auto reaches = check.promise == "order" ? affects : concerns;
+  return reaches(world, owners, check.resource) ? "on-fail=ignore" : "";
+}
+
+Exception split_brain(const World& world, const Check& check) {
+  const Exception unfenced = unfenced_failover(world, check.resource);
+  return unfenced.empty() ? ignored_failure(world, check) : unfenced;
+}
+
+/// With a member of an earlier release, only probes and pending operations show what runs.
+Exception hidden_resource(const World& world, const Check& check) {
+  const bool is_hidden =
+      world.scenario.has("old-level") &&
+      affects(world,
+              owners_of(world, {"enable-startup-probes=false", "record-pending=false",
+                                "resource-discovery=never", "resource-discovery=exclusive"}),
+              check.resource);
+  return is_hidden ? "an option that saves probes, with an earlier release" : "";
+}
+
+/// The options that can hold a resource in a wrong state.
+Exception held_resource(const World& world, const Check& check) {
+  const Scenario& scenario = world.so_far;
+  // A live migration that the next transition does not continue leaves its resource active twice.
+  Names doubled = owners_of(world, {"multiple-active=block"});
+  std::erase_if(doubled, [&](const std::string& id) {
+    return !affects(world, owners_of(world, {"allow-migrate=true"}), id) &&
+           split_brain(world, {"split-brain", id}).empty();
+  });
+  // As in Pacemaker, the history of a lost node then counts, and nothing can stop its resources.
+  const bool is_locked =
+      !check.resource.empty() && !has_fencing(scenario) && scenario.sets("shutdown-lock=true");
+  return first_of({{affects(world, doubled, check.resource), "multiple-active=block"},
+                   {is_locked, "shutdown-lock without fencing"}});
+}
+
+Exception missing_fencing(const World& world, const Check& check) {
+  // A lost node may return with a fence device that has moved, because 0.1.0 cannot fence.
+  const bool doubles_device =
+      world.scenario.sets("old-level=0") &&
+      (world.so_far.sets("on-fail=fence") || world.so_far.sets("multiple-active=block"));
+  // Such a resource also starts on a node that is still cut off from its data.
+  const bool skips_unfencing =
+      !fabric_devices(world.scenario).empty() &&
+      affects(world, owners_of(world, {"requires=nothing", "requires=quorum", "requires=fencing"}),
+              check.resource);
+  return first_of({{doubles_device, "on-fail=fence or multiple-active=block, with 0.1.0"},
+                   {skips_unfencing, "fabric fencing without requires=unfencing"}});
+}
+
 struct Waiver {
-  std::string_view option;
-  std::string_view promise;
+  std::string_view promise;  ///< Empty for all promises.
+  Exception (*find)(const World&, const Check&);
 };
 
 constexpr auto kWaivers = std::to_array<Waiver>({
-    // A lost node is assumed to run nothing.
-    {"fencing=none", "split-brain"},
-    // An unseen node is assumed to run nothing.
-    {"startup-fencing=false", "split-brain"},
-    // The resource starts before a lost node is fenced.
-    {"requires=quorum", "split-brain"},
-    {"requires=nothing", "split-brain"},
-    // A failed action is taken for a successful one.
-    {"on-fail=ignore", "split-brain"},
-    {"on-fail=ignore", "order"},
+    {"split-brain", split_brain},
+    {"order", ignored_failure},
+    {"recovery", held_resource},
+    {"status", held_resource},
+    {"recovery", missing_fencing},
+    {"", hidden_resource},
 });
-
-constexpr auto kHidingOptions =
-    std::to_array<std::string_view>({"enable-startup-probes=false", "record-pending=false",
-                                     "resource-discovery=never", "resource-discovery=exclusive"});
-
-constexpr auto kWithoutUnfencing =
-    std::to_array<std::string_view>({"requires=nothing", "requires=quorum", "requires=fencing"});
 
 }  // namespace
 
-bool is_waived(const Scenario& scenario, std::string_view promise) {
-  if (scenario.has_expectations()) {
-    return std::ranges::count(split(replaced(scenario.setting("waive"), ",", " ")), promise) > 0;
+Exception waiver_of(const World& world, const Check& check) {
+  if (world.scenario.has_expectations()) {
+    const Args waived = split(replaced(world.scenario.setting("waive"), ",", " "));
+    return std::ranges::count(waived, check.promise) > 0 ? "the setting waive" : "";
   }
-  // With a member of an earlier release, only probes and pending operations show what runs.
-  const bool hides_resources =
-      std::ranges::any_of(kHidingOptions, [&](auto option) { return scenario.sets(option); });
-  if (hides_resources && scenario.has("old-level") && promise != "durability") {
-    return true;
+  for (const auto& [promise, find] : kWaivers) {
+    if (const Exception found =
+            promise.empty() || promise == check.promise ? find(world, check) : "";
+        !found.empty()) {
+      return found;
+    }
   }
-  // A live migration that the next transition does not continue leaves its resource active twice.
-  if ((promise == "recovery" || promise == "status") && scenario.sets("multiple-active=block") &&
-      (scenario.sets("allow-migrate=true") || is_waived(scenario, "split-brain"))) {
-    return true;
-  }
-  // As in Pacemaker, the history of a lost node then counts, and nothing can stop its resources.
-  if ((promise == "recovery" || promise == "status") && !has_fencing(scenario) &&
-      scenario.sets("shutdown-lock=true")) {
-    return true;
-  }
-  // 0.1.0 cannot fence. A lost node may therefore return with a fence device that has moved.
-  if (promise == "recovery" && scenario.sets("old-level=0") &&
-      (scenario.sets("on-fail=fence") || scenario.sets("multiple-active=block"))) {
-    return true;
-  }
-  // Such a resource also starts on a node that is still cut off from its data.
-  if (promise == "recovery" && !fabric_devices(scenario).empty() &&
-      std::ranges::any_of(kWithoutUnfencing, [&](auto option) { return scenario.sets(option); })) {
-    return true;
-  }
-  return std::ranges::any_of(kWaivers, [&](const Waiver& waiver) {
-    return waiver.promise == promise && scenario.sets(waiver.option);
-  });
+  return {};
 }
 
 }  // namespace mainstay::simulation

@@ -2,14 +2,14 @@
 // The options that give up a guarantee on purpose. The manual names each of them.
 #pragma once
 
-#include <string_view>
-
-#include "tests/simulation/generator/scenario.h"
+#include "tests/simulation/oracle/check.h"
 
 namespace mainstay::simulation {
 
-/// Whether the scenario sets such an option for this promise. A scenario with expectations must
-/// name the promise in the setting `waive` instead.
-bool is_waived(const Scenario& scenario, std::string_view promise);
+struct World;
+
+/// Names such an option if the scenario has set it by now, and if it reaches the check's resource.
+/// A scenario with expectations must name the promise in the setting `waive` instead.
+Exception waiver_of(const World& world, const Check& check);
 
 }  // namespace mainstay::simulation

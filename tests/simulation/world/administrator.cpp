@@ -285,7 +285,7 @@ bool Administrator::repair() {
     are_remotes_up = repair_node(node) && are_remotes_up;
   }
   // A node that cannot stop a resource waits for the cleanup before it leaves.
-  if (world_.oracle.take_cleanup_request()) {
+  if (world_.failures.take_cleanup_request()) {
     insist({"resource", overlooks_failures(world_.scenario) ? "refresh" : "cleanup"});
     owes_refresh_ = overlooks_failures(world_.scenario) && !all_joined && !world_.remotes.empty();
   } else if (all_joined && std::exchange(owes_refresh_, false)) {
@@ -294,7 +294,7 @@ bool Administrator::repair() {
     insist(Args(*undo_.begin()));
   }
   return all_joined && are_remotes_up && undo_.empty() && !is_busy() && !owes_refresh_ &&
-         !world_.oracle.needs_cleanup();
+         !world_.failures.needs_cleanup();
 }
 
 }  // namespace mainstay::simulation

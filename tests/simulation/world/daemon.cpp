@@ -126,7 +126,8 @@ void Daemon::observe(const controller::Effect& effect) {
     world_.oracle.on_request(machine_, action->request);
   } else if (const auto* note = std::get_if<controller::Log>(&effect);
              note != nullptr && std::string_view(note->event) == "action_lost") {
-    world_.oracle.on_unanswered(note->fields.front().second);
+    const Args words = split(note->fields.front().second);  // TASK RESOURCE on NODE
+    world_.failures.on_unanswered(words.at(0), words.at(1), node_id(words.back()));
   } else if (note != nullptr && std::string_view(note->event) == "shutdown_incomplete") {
     has_escalated_ = world_.scenario.sets("shutdown-escalation=");
     if (has_escalated_) {
@@ -201,8 +202,9 @@ void Daemon::terminate() {
 }
 
 void Daemon::exit(int status) {
-  if (status == 0 && machine_.is_restarting() && !has_escalated_) {
-    world_.oracle.on_hand_over(machine_);  // Its agent hosts still run.
+  if (status == 0 && machine_.is_restarting()) {
+    // Its agent hosts still run.
+    world_.oracle.on_hand_over(machine_, has_escalated_ ? "shutdown-escalation" : "");
   }
   world_.links.close_all(machine_, true);
   role_.reset();

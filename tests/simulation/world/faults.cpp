@@ -148,7 +148,7 @@ void harm_corosync_helper(World& /*world*/, Node& node, const Step& /*step*/) {
 void crash_agent_hosts(World& world, Node& node, const Step& /*step*/) {
   for (const Action& action : world.actions.running()) {
     if (action.node == node.id) {
-      world.oracle.on_unanswered(action.text());
+      world.failures.on_unanswered(action.task, action.resource, action.node);
     }
   }
   std::ranges::for_each(std::vector(node.agent_hosts), &AgentHost::crash);

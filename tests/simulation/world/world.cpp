@@ -31,6 +31,7 @@ void take_log_line(std::string_view message, const LogFields& fields) {
 
 World::World(const Scenario& to_run, const RunOptions& run_options)
     : scenario(to_run),
+      so_far{.seed = to_run.seed, .settings = to_run.settings, .setup = to_run.setup},
       options(run_options),
       random(to_run.seed),
       corosync(*this),
@@ -106,7 +107,7 @@ void World::update_guests() {
 
 bool World::run_one(TimePoint limit) {
   if (loop.callbacks_run() > kMaxCallbacks * (1 + remotes.size() / 20)) {
-    oracle.report("recovery", "the cluster is busy without end");
+    oracle.record({"recovery", kAnyResource, "the cluster is busy without end"});
   }
   return !oracle.violation() && loop.run_one(limit);
 }

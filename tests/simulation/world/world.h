@@ -14,6 +14,7 @@
 #include "tests/simulation/oracle/action_log.h"
 #include "tests/simulation/oracle/causes.h"
 #include "tests/simulation/oracle/counters.h"
+#include "tests/simulation/oracle/lasting_failures.h"
 #include "tests/simulation/oracle/oracle.h"
 #include "tests/simulation/world/administrator.h"
 #include "tests/simulation/world/corosync.h"
@@ -27,6 +28,7 @@ struct RunOptions {
   bool trace = false;                    ///< Prints every event on stdout.
   std::string input_directory = {};      ///< Receives the scheduler's inputs, unless it is empty.
   std::uint64_t* fingerprint = nullptr;  ///< If set, every effect of every node changes it.
+  std::string promise = {};              ///< If set, the oracle ignores the other promises.
 };
 
 struct World {
@@ -61,6 +63,7 @@ struct World {
   }
 
   const Scenario& scenario;
+  Scenario so_far;  ///< Without the steps that have not begun.
   const RunOptions& options;
   EventLoop loop;
   Random random;
@@ -75,6 +78,7 @@ struct World {
   Plans plans{loop, options.input_directory};
   ActionLog actions{loop};
   Causes causes{*this};
+  LastingFailures failures{*this};
   Counters counters{loop, scenario.has_expectations()};
   Oracle oracle;
 

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/oracle/lasting_failures.h"
+
+#include <algorithm>
+
+#include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/oracle/scope.h"
+#include "tests/simulation/world/world.h"
+
+namespace mainstay::simulation {
+namespace {
+
+/// With these options, one failure bans, blocks or stops the resource until a cleanup.
+const std::initializer_list<std::string_view> kUnforgiving = {
+    "migration-threshold=", "multiple-active=", "on-fail=block",
+    "on-fail=stop",         "on-fail=standby",  "on-fail=ignore"};
+
+Names overlooking(const World& world) {
+  return owners_of(world, {"enabled=false", "on-fail=ignore"});
+}
+
+}  // namespace
+
+bool overlooks_failures(const Scenario& scenario) {
+  return scenario.sets("enabled=false") || scenario.sets("on-fail=ignore");
+}
+
+void LastingFailures::require_cleanup(TimePoint after) {
+  needs_cleanup_ = true;
+  last_failure_ = std::max(last_failure_, after);
+}
+
+void LastingFailures::add_lasting(const std::string& resource, TimePoint after) {
+  lasting_.insert(primitive_of(resource));
+  require_cleanup(after);
+}
+
+void LastingFailures::on_fault(TimePoint end) {
+  had_fault_ = true;
+  if (overlooks_failures(world_.scenario)) {
+    require_cleanup(end);
+  }
+}
+
+void LastingFailures::on_action(const Node& node, const model::ActionRequest& request,
+                                const model::ActionOutcome& outcome) {
+  const std::string& action = request.action;
+  const TimePoint end = world_.loop.now() + outcome.took;
+  // The service of an interrupted start may come up later, and only a probe after that finds it.
+  if (action == "start" && overlooks_failures(world_.scenario)) {
+    last_failure_ = std::max(last_failure_, end);
+  }
+  const bool failed = outcome.exit_code != model::kOcfOk;
+  const bool blocks = action == "stop" && !can_fence(world_.scenario);
+  const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
+                    outcome.status != model::OperationStatus::not_installed;
+  // Only fencing would have erased the fail count of the earlier stop.
+  const bool keeps_ban = action == "stop" && !failed && node.deserves_fencing &&
+                         !world_.scenario.has("failure-timeout");
+  if ((failed && (blocks || bans)) || keeps_ban) {
+    add_lasting(request.resource, end);
+  }
+}
+
+void LastingFailures::on_failure(const model::ResourceEvent& result) {
+  // The connection to a guest has no agent, and its failed start bans it like any other resource.
+  // A remote node's return clears that failure only if a member remembers the start.
+  const NodeId remote = node_id(result.resource);
+  const bool stays_banned = !container_of(remote).empty() ||
+                            (remote >= kFirstRemoteNode && world_.scenario.sets("--all"));
+  if (result.task == "start" && stays_banned && !world_.scenario.has("failure-timeout")) {
+    add_lasting(result.resource, world_.loop.now());
+  }
+  failed_.insert(primitive_of(result.resource));
+  if (std::ranges::any_of(kUnforgiving, [this](auto each) { return world_.scenario.sets(each); })) {
+    require_cleanup(world_.loop.now());
+  }
+}
+
+void LastingFailures::on_unanswered(const std::string& task, const std::string& resource,
+                                    NodeId node) {
+  // A guest in maintenance is not fenced.
+  const bool stays_failed =
+      !can_fence(world_.scenario) || !world_.plans.configurations().back().manages_everything();
+  // A remote node that returns before it is fenced keeps its fail count.
+  const bool bans = task == "start" || (task == "stop" && node >= kGuestNode);
+  if ((task == "stop" && stays_failed) || (bans && !world_.scenario.has("failure-timeout"))) {
+    add_lasting(resource, world_.loop.now());
+  }
+}
+
+bool LastingFailures::take_cleanup_request() {
+  // A cleanup that interrupts the recovery from a failure makes the next probe report it again.
+  const std::chrono::seconds patience{cleanups_ < 5 ? 1 : 40};
+  if (!needs_cleanup_ || world_.loop.now() <= last_failure_ + patience) {
+    return false;
+  }
+  needs_cleanup_ = false;
+  ++cleanups_;
+  return true;
+}
+
+Exception LastingFailures::holding(const std::string& resource) const {
+  const auto failed_with = [this](std::initializer_list<std::string_view> options) {
+    const Names owners = owners_of(world_, options);
+    Names ids = failed_;
+    std::erase_if(ids, [&](const std::string& id) { return !concerns(world_, owners, id); });
+    return ids;
+  };
+  return first_of(
+      {{affects(world_, lasting_, resource), "a failed start or stop requires a cleanup"},
+       {affects(world_, failed_with(kUnforgiving), resource) ||
+            (!resource.empty() && !failed_with({"on-fail=standby"}).empty()),
+        "an option makes a failure last"},
+       {had_fault_ && affects(world_, overlooking(world_), resource), "an option hides failures"}});
+}
+
+bool LastingFailures::may_be_overlooked(const std::string& resource) const {
+  return had_fault_ && concerns(world_, overlooking(world_), resource);
+}
+
+}  // namespace mainstay::simulation

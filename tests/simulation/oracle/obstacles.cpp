@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/oracle/obstacles.h"
+
+#include <algorithm>
+
+#include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/oracle/recovery_check.h"
+#include "tests/simulation/world/world.h"
+
+namespace mainstay::simulation {
+namespace {
+
+/// A remote node that may not be connected stays unseen, so it must be fenced.
+bool awaits_confirmation(World& world) {
+  for (const Node& node : world.nodes) {
+    if (!node.daemon || node.daemon->controller() == nullptr || world.plans.last() == nullptr) {
+      continue;
+    }
+    const std::string blocked = join(node.daemon->controller()->info().blocked, " ");
+    NodeSet staying = world.corosync.nodelist();
+    std::erase_if(staying, [&](NodeId id) {
+      return blocked.find("do_shutdown on " + node_name(id)) != std::string::npos;
+    });
+    for (const auto& [id, remote] : world.remotes) {
+      if (blocked.find("no device can fence " + remote.name) != std::string::npos &&
+          (staying.empty() ||
+           may_stay_offline(world, *world.plans.last()->configuration, staying, id))) {
+        return true;
+      }
+    }
+  }
+  return false;
+}
+
+/// As in Pacemaker, clone-min blocks a stop that is ordered after the stop of the clone.
+bool has_blocked_shutdown(const World& world) {
+  const Plan* plan = world.plans.last();
+  const auto follows_stop = [plan](const Ordering& ordering) {
+    return ordering.first_action == "stop" &&
+           plan->configuration->primitives.at(ordering.first).fewest_instances() > 0;
+  };
+  return plan != nullptr && plan->has_blocked &&
+         std::ranges::any_of(plan->configuration->orderings, follows_stop) &&
+         std::ranges::any_of(world.nodes,
+                             [](const Node& node) { return node.daemon && !node.is_enabled(); });
+}
+
+bool has_disabled_device(const World& world) {
+  const Plan* plan = world.plans.last();
+  return plan != nullptr &&
+         std::ranges::any_of(plan->configuration->primitives, [](const auto& entry) {
+           const Primitive& each = entry.second;
+           return !each.is_service && !each.provides_node && each.has("target-role=Stopped");
+         });
+}
+
+Exception unrecoverable_remote(World& world, const NodeSet& members) {
+  // The watchdog of a remote node is known only while that node is connected.
+  const bool is_remote_unfenceable =
+      (has_watchdog(world.scenario) || world.scenario.has("unfenceable-remotes")) &&
+      std::ranges::any_of(world.remotes, [](const auto& entry) {
+        return entry.first >= kFirstRemoteNode && !entry.second.daemon;
+      });
+  // In maintenance, nothing proves what runs on a remote node that the cluster has never seen.
+  const bool is_remote_unseen = std::ranges::any_of(world.remotes, [&](const auto& entry) {
+    const Node& remote = entry.second;
+    return remote.switched_off.contains(kBrokenHardware) &&
+           !world.links.was_ever_connected(remote.id) && world.administrator.restricts_resources();
+  });
+  // The same holds after all daemons have restarted, and if a failure blocks the recovery.
+  const bool is_remote_forgotten =
+      world.scenario.sets("--all") &&
+      (world.administrator.restricts_resources() || world.scenario.sets("on-fail=block")) &&
+      std::ranges::any_of(world.remotes, [](const auto& entry) {
+        return entry.second.is_up() && !entry.second.daemon;
+      });
+  // A fencing that fails at its second device leaves its target online without a path to the
+  // data.
+  const std::size_t paths = fabric_devices(world.scenario).size();
+  const bool is_partly_fenced =
+      paths > 1 && std::ranges::any_of(world.remotes, [&](const auto& entry) {
+        return entry.second.cut_off_since_boot &&
+               (entry.second.switched_off.size() < paths || world.scenario.sets("device-error"));
+      });
+  // So does a fencing that no member remembers. The simulated monitors do not notice that.
+  const bool is_fencing_forgotten = std::ranges::any_of(world.remotes, [&](const auto& entry) {
+    const Node& remote = entry.second;
+    return remote.cut_off_since_boot && !remote.services.empty() &&
+           std::ranges::all_of(members, [&](NodeId id) {
+             return world.node(id).daemon_started_at > remote.cut_off_at;
+           });
+  });
+  // 0.3.0 repeats its actions on an unreachable remote node in maintenance.
+  const bool awaits_remote =
+      world.scenario.has("old-level") && world.administrator.restricts_resources() &&
+      std::ranges::any_of(world.remotes, [](const auto& entry) { return !entry.second.daemon; });
+  // With this option, the cluster does not fence a remote node whose connection has failed.
+  const bool is_remote_blocked = world.scenario.sets("on-fail=block") &&
+                                 std::ranges::any_of(world.remotes, [](const auto& entry) {
+                                   return entry.first >= kFirstRemoteNode && !entry.second.is_up();
+                                 });
+  return first_of(
+      {{is_remote_blocked, "a remote node is down, with on-fail=block"},
+       {awaits_remote, "a remote node is down in maintenance, with 0.3.0"},
+       {is_partly_fenced, "a remote node is partly fenced"},
+       {is_fencing_forgotten, "no member remembers the fencing of a remote node"},
+       {is_remote_unfenceable, "a lost remote node cannot be fenced"},
+       {is_remote_unseen || is_remote_forgotten, "an unseen remote node may be in maintenance"}});
+}
+
+}  // namespace
+
+Exception obstacle_of(World& world, const NodeSet& members) {
+  const bool has_first_release = std::ranges::any_of(
+      world.nodes, [](const Node& node) { return node.daemon && node.daemon->level() == 0; });
+  // A node without a path to the storage cannot fence.
+  const bool is_cut_off = std::ranges::any_of(members, [&](NodeId id) {
+    const Node& node = world.node(id);
+    return node.cut_off_since_boot || (members.size() == 1 && !node.reaches_data());
+  });
+  // Nothing proves a reset of a node that never had quorum together with a member, that runs
+  // without mainstayd, or that may have withdrawn its watchdog for maintenance.
+  const bool is_watchdog_unknown =
+      has_watchdog(world.scenario) &&
+      std::ranges::any_of(world.corosync.nodelist(), [&](NodeId id) {
+        const NodeSet& witnesses = world.node(id).know_watchdog;
+        return !members.contains(id) &&
+               (std::ranges::find_first_of(members, witnesses) == members.end() ||
+                world.administrator.restricts_resources() ||
+                (!world.node(id).is_enabled() && world.corosync.is_running(id)));
+      });
+  // A node that is alone may be unable to fence itself.
+  const bool needs_peer = members.size() == 1 && world.node(*members.begin()).deserves_fencing;
+  // An added node may never have received the configuration.
+  const bool has_configuration = std::ranges::any_of(members, [&](NodeId id) {
+    return id <= node_count(world.scenario) && !world.node(id).is_store_damaged();
+  });
+  // Until the upgrade to 0.3.0 is complete, failures are dated by the clock of their node.
+  const bool mixes_clocks =
+      std::ranges::any_of(members,
+                          [&](NodeId id) {
+                            return !controller::supports(world.node(id).daemon->level(),
+                                                         controller::Feature::heartbeats);
+                          }) &&
+      std::ranges::any_of(members,
+                          [&](NodeId id) { return world.node(id).clock_skew != Duration{0}; });
+  const Exception of_remote = unrecoverable_remote(world, members);
+  return first_of({{has_first_release, "a node runs 0.1.0"},
+                   {mixes_clocks, "clocks differ, with 0.2.0"},
+                   {is_cut_off, "a member has lost its storage"},
+                   {has_disabled_device(world), "a fence device is disabled"},
+                   {!has_configuration, "no member has the configuration"},
+                   {is_watchdog_unknown, "the watchdog of a missing node is unknown"},
+                   {needs_peer, "the only member must be fenced"},
+                   {!of_remote.empty(), of_remote}});
+}
+
+Exception deadlock_of(World& world) {
+  return first_of(
+      {{awaits_confirmation(world), "the fencing of a remote node requires a confirmation"},
+       {has_blocked_shutdown(world), "clone-min blocks a shutdown"}});
+}
+
+}  // namespace mainstay::simulation
