@@ -4,14 +4,14 @@ add_test(NAME mutation_sites COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/mutan
 add_test(NAME mutation_planted_patches COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py --check)
 set_tests_properties(mutation_sites mutation_planted_patches PROPERTIES LABELS simulation)
 
-add_test(NAME night_planted_bugs COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py)
-add_test(NAME night_generated_mutants COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/generated_mutants.py)
-add_test(NAME night_coverage COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/coverage.py)
-set_tests_properties(night_planted_bugs night_generated_mutants night_coverage PROPERTIES LABELS night TIMEOUT 21600 RUN_SERIAL ON)
+mainstay_long_test(night_planted_bugs TIMEOUT 21600 COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py)
+mainstay_long_test(night_generated_mutants TIMEOUT 21600 SEEDS 0 1
+  COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/generated_mutants.py --seed {seed})
+mainstay_long_test(night_coverage TIMEOUT 21600 COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/coverage.py)
 
 option(MAINSTAY_COVERAGE "Count the branches that coverage.py reports; requires clang" OFF)
 if(MAINSTAY_COVERAGE)
-  foreach(library controller node fencing executor cib_store)
+  foreach(library controller node fencing executor cib_store cib membership corosync_client)
     target_compile_options(mainstay_${library} PRIVATE -fprofile-instr-generate -fcoverage-mapping)
     target_link_options(mainstay_${library} INTERFACE -fprofile-instr-generate)
   endforeach()

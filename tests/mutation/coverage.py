@@ -18,7 +18,7 @@ from source_copy import SOURCE, run
 
 GOAL = 0.9
 BUILD = SOURCE / "build/coverage"
-PROGRAMS = ("bin/mainstayd", "bin/mainstay-cib-writer")
+PROGRAMS = ("bin/mainstayd", "bin/mainstay-cib-writer", *suite.COROSYNC_CLIENTS)
 
 
 def measure(scenarios: int) -> Any:
@@ -38,7 +38,7 @@ def measure(scenarios: int) -> Any:
             if not has_passed:
                 print(f"warning: {test.name} has failed")
     run("llvm-profdata", "merge", "--failure-mode=all", "-o", f"{profiles}/all", *map(str, profiles.glob("*.profraw")))
-    objects = [f"--object={BUILD / path}" for path in (*PROGRAMS, *(f"tests/{target}" for target in suite.TARGETS))]
+    objects = [f"--object={BUILD / path}" for path in (*PROGRAMS, *(f"tests/{target}" for target in suite.TEST_PROGRAMS))]
     report = subprocess.run(["llvm-cov", "export", "--skip-functions", "--skip-expansions", f"--instr-profile={profiles}/all",
                              str(BUILD / PROGRAMS[0]), *objects], check=True, capture_output=True).stdout
     return json.loads(report)["data"][0]["files"]

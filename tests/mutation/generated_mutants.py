@@ -3,14 +3,16 @@
 """Applies a seeded sample of mutants to a copy of the sources, and reports how many the tests detect.
 
 All mutants are compiled at once. Each runs the tests that reach it until one fails: the unit tests, and then the quickest.
-Exits with 1 if less than the goal is detected."""
+Exits with 1 if the score is clearly below the one in README.md."""
 import argparse
 import atexit
 import concurrent.futures
 import contextlib
 import dataclasses
+import math
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -21,8 +23,8 @@ import mutants
 import source_copy
 import suite
 
-GOAL = 0.9
-SURVIVORS = pathlib.Path(__file__).with_name("survivors.txt")
+README = pathlib.Path(__file__).with_name("README.md")
+STANDARD_ERRORS = 3
 MAX_MEMORY = 8 << 30  # A mutant may allocate without end.
 
 
@@ -80,10 +82,18 @@ def build(sample: list[mutants.Mutant], copy: pathlib.Path) -> pathlib.Path:
     return source_copy.build(copy, changed, suite.TARGETS)
 
 
+def has_fallen(detected: int, count: int) -> bool:
+    """Both scores are estimates from samples."""
+    (known, known_count), = (map(int, row) for row in re.findall(r"Mutants detected \| (\d+) of (\d+)", README.read_text()))
+    share = known / known_count
+    return detected / count < share - STANDARD_ERRORS * math.sqrt(share * (1 - share) * (1 / count + 1 / known_count))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="name", help="run only these mutants of the sample")
-    parser.add_argument("--seed", type=int, default=1, help="selects the sample (default: 1)")
+    parser.add_argument("--seed", type=int, required=True, help="selects the sample")
+    parser.add_argument("--minutes", type=float, default=120, help="begins no further mutant after that time (default: 120)")
     parser.add_argument("--count", type=int, default=300, help="the size of the sample (default: 300)")
     parser.add_argument("--scenarios", type=int, default=300, help="the number of generated scenarios (default: 300)")
     parser.add_argument("--budget", type=float, default=300, help="the seconds of tests for one mutant (default: 300)")
@@ -95,18 +105,25 @@ def main() -> None:
     tests = suite.tests(build(sample, options.copy.resolve()), options.scenarios)
     atexit.register(kill_leftovers, options.copy.resolve())
     chosen = [number for number, mutant in enumerate(sample) if not options.names or mutant.name in options.names]
-    reasons = dict(line.split(" ", 1) for line in SURVIVORS.read_text().splitlines() if line and not line.startswith("#"))
-    detected = 0
+    detected = judged = 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         baselines = sorted(pool.map(baseline_of, tests), key=lambda baseline: (baseline.test.name not in suite.WHOLE, baseline.seconds))
-        for number, detector in zip(chosen, pool.map(lambda number: detector_of(number, baselines, options.budget), chosen)):
-            mutant = sample[number]
+        end = time.monotonic() + 60 * options.minutes
+        jobs = [pool.submit(detector_of, number, baselines, options.budget) for number in chosen]
+        # The mutants are in random order, and each one that has begun counts. The time limit therefore does not bias the score.
+        for number, job in zip(chosen, jobs):
+            if time.monotonic() > end:
+                pool.shutdown(cancel_futures=True)
+            if job.cancelled():
+                break
+            mutant, detector = sample[number], job.result()
+            judged += 1
             detected += detector is not None
-            unexplained = "SURVIVES" if any(number in baseline.reached for baseline in baselines) else "NOT REACHED"
-            verdict = f"detected by {detector}" if detector else reasons.get(mutant.name, unexplained)
-            print(f"{mutant.name} {mutant.path}:{mutant.line}: {mutant.text[:100]}\n    {verdict}", flush=True)
-    print(f"{detected} of {len(chosen)} mutants detected; the sources have {len(everything)}")
-    sys.exit(0 if detected >= GOAL * len(chosen) else 1)
+            survival = "SURVIVES" if any(number in baseline.reached for baseline in baselines) else "NOT REACHED"
+            print(f"{mutant.name} {mutant.path}:{mutant.line}: {mutant.text[:100]}\n"
+                  f"    {f'detected by {detector}' if detector else survival}", flush=True)
+    print(f"seed {options.seed}: {detected} of {judged} mutants detected; the sources have {len(everything)}")
+    sys.exit(not options.names and has_fallen(detected, judged))
 
 
 if __name__ == "__main__":

@@ -3,15 +3,19 @@
 import dataclasses
 import pathlib
 import subprocess
+import sys
 
 from source_copy import SOURCE
 
 # core/executor/host is another program, and is not searched.
-DIRECTORIES = ("core/controller/**/", "core/node/", "core/fencing/", "core/executor/", "core/cib_store/")
-WHOLE = ("unit_controller", "unit_node", "unit_fencing", "unit_executor", "unit_cib_store", "unit_formats", "unit_remote",
-         "simulation_store_crash")
+SCOPE = ("core/controller/**/*", "core/node/*", "core/fencing/*", "core/executor/*", "core/cib_store/*", "core/membership/*",
+         *(f"core/cib/{name}" for name in ("evidence", "node_state", "unfencing", "unfinished", "unseen_nodes")))
+WHOLE = ("unit_controller", "unit_node", "unit_fencing", "unit_executor", "unit_cib_store", "unit_formats", "unit_remote", "unit_cib",
+         "unit_membership", "simulation_store_crash")
 BY_CASE = ("component_daemon", "component_agents")
-TARGETS = [*WHOLE, *BY_CASE, "simulation_generated"]
+COROSYNC_CLIENTS = ("tests/membership_probe", "bin/mainstay-quorum", "bin/mainstay-corosync")
+TEST_PROGRAMS = [*WHOLE, *BY_CASE, "simulation_generated"]
+TARGETS = [*TEST_PROGRAMS, *(pathlib.Path(path).name for path in COROSYNC_CLIENTS)]
 SEEDS_IN_A_PART = 10
 
 
@@ -22,7 +26,7 @@ class Test:
 
 
 def sources(suffix: str) -> list[str]:
-    return sorted(str(path.relative_to(SOURCE)) for directory in DIRECTORIES for path in SOURCE.glob(f"{directory}*{suffix}"))
+    return sorted(str(path.relative_to(SOURCE)) for pattern in SCOPE for path in SOURCE.glob(pattern + suffix))
 
 
 def cases_of(program: pathlib.Path) -> list[str]:
@@ -41,6 +45,8 @@ def tests(build: pathlib.Path, seeds: int) -> list[Test]:
     found = [Test(name, (str(programs / name), "--gtest_fail_fast")) for name in WHOLE]
     found += [Test(f"{name} {case}", (str(programs / name), f"--gtest_filter={case}"))
               for name in BY_CASE for case in cases_of(programs / name)]
+    found.append(Test("component_membership", (sys.executable, "-B", str(SOURCE / "tests/component/membership_test.py"),
+                                               *(str(build / path) for path in COROSYNC_CLIENTS))))
     found += [Test(f"{directory}/{path.name}", (*simulation, str(path))) for directory in ("cluster", "remote", "found")
               for path in sorted((SOURCE / "tests/simulation/scenarios" / directory).glob("*.txt"))]
     found += [Test(f"seeds from {first}", (*simulation, f"--first={first}", f"--count={SEEDS_IN_A_PART}"))
