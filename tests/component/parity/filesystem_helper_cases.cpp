@@ -191,6 +191,7 @@ const Agent kFuse{
     .look = mount_and_source,
     .story = kLife,
     .common = {{"directory", "/run/mnt"}, {"device", "/run/source"}, {"fstype", "fuse.bindfs"}},
+    .timeout = std::chrono::seconds(60),  // The script is slow on an emulated processor.
     .missing = missing_of_fuse,
 };
 
