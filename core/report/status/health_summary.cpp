@@ -185,7 +185,7 @@ bool is_making_progress(const StatusView& view) {
 }
 
 bool is_reachable(const model::NodeState& node) {
-  return node.online && !node.absent;
+  return node.online && !node.absent && !node.pending;
 }
 
 bool has_restricted_node(const ClusterState& state) {

@@ -27,7 +27,7 @@ struct Cluster {
 };
 
 /// VIP was started on node1.
-HealthSummary health_of(const Cluster& cluster) {
+StatusView view_of(const Cluster& cluster) {
   const test::Element vip = test::primitive("VIP", "ocf:heartbeat:IPaddr2");
   const test::Element started = test::node_state(1).history(
       vip, {{.id = "VIP_last_0", .task = "start", .call = 5},
@@ -42,7 +42,11 @@ HealthSummary health_of(const Cluster& cluster) {
       .nodes = test::nodes(2),
       .resources = {vip},
       .status = {cluster.runs ? started : test::node_state(1), test::node_state(2, cluster.node2)}};
-  return health_summary(*make_status_view(cib.document(), cluster.status, LocalTime{}));
+  return *make_status_view(cib.document(), cluster.status, LocalTime{});
+}
+
+HealthSummary health_of(const Cluster& cluster) {
+  return health_summary(view_of(cluster));
 }
 
 TEST(Verdict, SaysThatAllIsWell) {
@@ -56,6 +60,7 @@ TEST(Verdict, DoesNotCountANodeWithoutItsDaemonAsOnline) {
   cluster.node2 = {"true", "offline", "down", "down"};
   cluster.options = {};
   EXPECT_THAT(health_of(cluster).text, HasSubstr("1 of 2 nodes online; node2 is pending."));
+  EXPECT_THAT(performance_data(view_of(cluster)), HasSubstr("nodes_online=1;"));
 }
 
 TEST(Verdict, DoesNotCountAnAbsentNodeAsOnline) {
