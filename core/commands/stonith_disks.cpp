@@ -114,13 +114,19 @@ Status announce(const CibAccess& access, const Snapshot& at, const CibChange& ch
   return Done{};
 }
 
+/// Excludes other commands until release(). An unmanaged device can still fence.
+Result<CibChange> claim(const cib::Document& cib, const std::string& device) {
+  return cib_edit::set_meta(cib, {device}, {{"is-managed", kInProgress}});
+}
+
 /// Sets the disks, and has the device probed. The probe of an unmanaged resource adopts the
-/// configured parameters. An unmanaged device can still fence.
+/// configured parameters. The device must be claimed already, because the announcements of two
+/// commands would overwrite each other.
 Result<CibChange> adopt_disks(const CibAccess& access, const Snapshot& at,
                               const std::string& device, const std::string& disks) {
   CibChange change = set_disks(at.cib, device, disks);
   const auto active = forecast::active_nodes(at.cib, at.now, device);
-  const auto unmanage = cib_edit::set_meta(at.cib, {device}, {{"is-managed", kInProgress}});
+  const auto unmanage = claim(at.cib, device);  // An administrator may have changed is-managed.
   if (!active || !unmanage) {
     return active ? unmanage.error() : active.error();
   }
@@ -150,8 +156,13 @@ Status unfence_nodes(const CibAccess& access) {
 }
 
 /// If a node cannot use the new disks, the device gets its former ones back.
-Status unfence_or_restore(const CibAccess& access, const std::string& device,
-                          const std::string& former) {
+Status replace_disks(const CibAccess& access, const std::string& device, const std::string& former,
+                     const std::string& disks) {
+  const auto adopted =
+      access.change([&](const Snapshot& at) { return adopt_disks(access, at, device, disks); });
+  if (!adopted) {
+    return adopted.error();
+  }
   const Status unfenced = unfence_nodes(access);
   if (unfenced) {
     return Done{};
@@ -185,6 +196,7 @@ int update_disks(const Invocation& invocation) {
   const CibAccess access = invocation.cib();
   const HeldSignals signals;
   std::string former_disks;
+  std::string new_disks;
   std::string was_managed;
   std::optional<int> end;
   const auto changed = access.change([&](const Snapshot& at) -> Result<CibChange> {
@@ -194,6 +206,7 @@ int update_disks(const Invocation& invocation) {
     }
     const std::string& device = invocation.args[0];
     former_disks = disks_of(at.cib, device);
+    new_disks = *disks;
     was_managed = is_managed_of(at.cib, device);
     if (was_managed == kInProgress) {
       return fail(Errc::conflict,
@@ -205,7 +218,7 @@ int update_disks(const Invocation& invocation) {
     if (end = look_before(invocation, at, change); end) {
       return fail(Errc::conflict, "the change was not applied");
     }
-    return access.is_file() ? change : adopt_disks(access, at, device, *disks);
+    return access.is_file() ? change : claim(at.cib, device);
   });
   if (!changed) {
     return end ? *end : print_error(changed.error());
@@ -214,7 +227,7 @@ int update_disks(const Invocation& invocation) {
     return kDone;
   }
   const std::string& device = invocation.args[0];
-  const Status unfenced = unfence_or_restore(access, device, former_disks);
+  const Status replaced = replace_disks(access, device, former_disks, new_disks);
   const Status released = release(access, device, was_managed, signals.fd());
   if (!released) {
     print_error(fail(Errc::unavailable,
@@ -222,8 +235,8 @@ int update_disks(const Invocation& invocation) {
                                "idle, run 'mainstay resource manage {0}'",
                                device, released.error().context)));
   }
-  if (!unfenced || !released) {
-    return unfenced ? kFailed : print_error(unfenced.error());
+  if (!replaced || !released) {
+    return replaced ? kFailed : print_error(replaced.error());
   }
   record_once(invocation);
   return kDone;
