@@ -14,6 +14,7 @@
 #include <filesystem>
 #include <fstream>
 #include <functional>
+#include <future>
 #include <thread>
 
 #include "core/agent/agent_call.h"
@@ -488,6 +489,32 @@ TEST_F(SystemdUnits, AreWatchedHoweverManyTheyAre) {
   for (void* watch : watches) {
     agent.unwatch(watch);
   }
+}
+
+TEST_F(SystemdUnits, HaveTheirPauseAfterAStopByHandAlsoIfAMonitorIsDue) {
+  Resource unit("systemd", "mainstay-test");
+  EXPECT_CODE(unit.run("start"), success);
+  Watching watching;
+  PluginInstance agent(plugin("systemd"));
+  AgentCall call;
+  call.type = "mainstay-test";
+  int changes = 0;
+  const auto watched = agent.watch(
+      call, [](auto, const std::string&) {}, watching.input(&changes));
+  ASSERT_NE(watched.watch, nullptr) << watched.result.reason;
+  auto reported = std::async(std::launch::async, [&] { return watching.wait_for(changes); });
+
+  EXPECT_EQ(shell("systemctl stop mainstay-test"), 0);
+  auto monitor = std::async(std::launch::async, [&] { return unit.run("monitor"); });
+  EXPECT_EQ(monitor.wait_for(std::chrono::milliseconds(500)), std::future_status::timeout);
+  EXPECT_CODE(unit.run("probe"), not_running);
+  EXPECT_EQ(shell("systemctl start mainstay-test"), 0);
+  EXPECT_CODE(monitor.get(), success);
+
+  EXPECT_EQ(shell("systemctl stop mainstay-test"), 0);
+  EXPECT_CODE(unit.run("monitor"), not_running);
+  EXPECT_TRUE(reported.get());
+  agent.unwatch(watched.watch);
 }
 
 TEST(Apache, WithoutAUnitIsNeitherRunningNorInNeedOfAStop) {

@@ -224,6 +224,21 @@ ActionResult start_result(Bus& bus, const std::string& unit, const std::string& 
                                         describe_stopped(unit, after));
 }
 
+/// A monitor that falls between a stop and a start by hand could cause a failover, and that start
+/// would then make a second copy. A shorter interval than the pause asks for an earlier result.
+/// Returns whether it has waited.
+bool wait_for_pause_after_job(const ActionContext& context, const std::string& unit) {
+  const Deadline end =
+      std::min(Clock::now() + kPauseAfterJob, context.deadline() - context.timeout() / 2);
+  bool has_waited = false;
+  while (context.interval() >= kPauseAfterJob && Clock::now() < end && !context.is_cancelled() &&
+         is_in_pause_after_job(unit)) {
+    ::poll(nullptr, 0, static_cast<int>(kFirstPause.count()));
+    has_waited = true;
+  }
+  return has_waited;
+}
+
 }  // namespace
 
 Deadline own_deadline(const ActionContext& context) {
@@ -502,6 +517,13 @@ agent::WatchStart UnitControl::watch(const ActionContext& context, const std::st
 }
 
 ActionResult UnitControl::monitor(const ActionContext& context, const std::string& unit) const {
+  ActionResult result = check_unit(context, unit);
+  const bool looks_again =
+      result.code == OcfExitCode::not_running && wait_for_pause_after_job(context, unit);
+  return looks_again ? check_unit(context, unit) : result;
+}
+
+ActionResult UnitControl::check_unit(const ActionContext& context, const std::string& unit) const {
   const Deadline deadline = own_deadline(context);
   const auto end = with_bus<ActionResult>(deadline, [&](Bus& bus) -> Result<ActionResult> {
     const auto state = bus.settled_state(unit, deadline);

@@ -39,6 +39,8 @@ class UnitControl {
 
  private:
   agent::ActionResult stop_unit(const agent::ActionContext& context, const std::string& unit) const;
+  agent::ActionResult check_unit(const agent::ActionContext& context,
+                                 const std::string& unit) const;
   bool is_resource(const std::string& unit) const;
   Result<std::vector<std::string>> members(Bus& bus, const std::string& unit,
                                            Deadline deadline) const;

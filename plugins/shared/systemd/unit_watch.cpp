@@ -33,8 +33,6 @@ constexpr const char* kUnitChanged =
     "member='PropertiesChanged',path_namespace='/org/freedesktop/systemd1/unit',"
     "arg0='org.freedesktop.systemd1.Unit'";
 
-/// The time that an administrator or a script has between a stop and a start.
-constexpr std::chrono::seconds kPauseAfterJob{5};
 constexpr std::chrono::seconds kPackagePollInterval{1};
 
 /// Package scripts keep a service stopped while they replace its files.
@@ -52,6 +50,7 @@ class Hub {
  public:
   using Clock = std::chrono::steady_clock;
   struct Entry {
+    std::string unit;
     agent::Watcher watcher;
     bool is_stopped_by_job = false;
     std::optional<Clock::time_point> due = {};  ///< the end of the pause after a job
@@ -87,7 +86,7 @@ class Hub {
     const std::lock_guard lock(mutex_);
     sdbus::ObjectPath path;
     manager_->callMethod("LoadUnit").onInterface(kManager).withArguments(unit).storeResultsTo(path);
-    const auto place = all_.emplace(path, Entry{watcher});
+    const auto place = all_.emplace(path, Entry{unit, watcher});
     // While we waited for answers, signals may have been taken from the socket.
     drain();
     return place;
@@ -101,6 +100,13 @@ class Hub {
   bool is_broken() {
     const std::lock_guard lock(mutex_);
     return broken_;
+  }
+
+  bool is_in_pause(const std::string& unit) {
+    const std::lock_guard lock(mutex_);
+    return !broken_ && std::ranges::any_of(all_, [&](const auto& each) {
+      return each.second.is_stopped_by_job && each.second.unit == unit;
+    });
   }
 
  private:
@@ -161,6 +167,7 @@ class Hub {
       if (entry.due && *entry.due <= now) {
         entry.due = is_extended ? std::optional(now + kPackagePollInterval) : std::nullopt;
         if (!is_extended) {
+          entry.is_stopped_by_job = false;
           entry.watcher.changed();
         }
       }
@@ -238,17 +245,31 @@ class Hubs {
     }
   }
 
+  bool is_in_pause(const std::string& unit) {
+    const std::lock_guard lock(mutex_);
+    const std::shared_ptr<Hub> hub = hub_.lock();
+    return hub && hub->is_in_pause(unit);
+  }
+
  private:
   std::mutex mutex_;
   std::weak_ptr<Hub> hub_;
 };
 
+Hubs& hubs() {
+  static Hubs all;
+  return all;
+}
+
 }  // namespace
 
 agent::WatchStart watch_units(const std::vector<std::string>& units,
                               const agent::Watcher& watcher) {
-  static Hubs hubs;
-  return hubs.begin(units, watcher);
+  return hubs().begin(units, watcher);
+}
+
+bool is_in_pause_after_job(const std::string& unit) {
+  return hubs().is_in_pause(unit);
 }
 
 }  // namespace mainstay::systemd
