@@ -12,6 +12,13 @@
 #include "core/base/secrets.h"
 #include "core/cib_store/cib_store.h"
 
+#ifdef __SANITIZE_ADDRESS__
+// LeakSanitizer stops the process at its exit. It hangs if the SIGCONT below cancels that signal.
+extern "C" int __lsan_is_turned_off() {
+  return 1;
+}
+#endif
+
 int main(int argc, char** argv) {
   if (argc != 3) {
     std::fputs("usage: mainstay-cib-writer DIRECTORY KEEP|aside\n", stderr);
