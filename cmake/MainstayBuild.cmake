@@ -192,13 +192,10 @@ function(mainstay_ocf_executable file plugin directory)
   file(CHMOD ${file} PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 endfunction()
 
-# mainstay_test(<name> LABEL <unit|golden|simulation|component|bench|tidy|lab> SOURCES ... [ALONE ...] [DEPENDS ...])
-# One GoogleTest program; exit 77 of the program counts as skipped. COST: the seconds of one that takes long, since ctest
-# begins with those. ALONE: those of the sources that cannot be compiled with the others, because they define the same names.
-# SHARDS divides the cases of a program that mostly waits among the tests <name>_1, <name>_2, ..., which run in parallel.
-# LONG: only ./test --long runs it.
-function(mainstay_test name)
-  cmake_parse_arguments(arg "LONG" "LABEL;TIMEOUT;COST;SHARDS" "SOURCES;ALONE;DEPENDS" ${ARGN})
+# mainstay_describe_tests(<test>... LABEL label [TIMEOUT seconds] [COST seconds])
+# Exit code 77 counts as skipped. COST is the duration of a test that takes long, because ctest begins with those.
+function(mainstay_describe_tests)
+  cmake_parse_arguments(arg "" "LABEL;TIMEOUT;COST" "" ${ARGN})
   if(NOT arg_TIMEOUT)
     set(arg_TIMEOUT 120)
   endif()
@@ -208,6 +205,16 @@ function(mainstay_test name)
   if(MAINSTAY_SANITIZE)
     math(EXPR arg_TIMEOUT "${arg_TIMEOUT} * 8") # watched: several times slower
   endif()
+  set_tests_properties(${arg_UNPARSED_ARGUMENTS} PROPERTIES LABELS "${arg_LABEL}" TIMEOUT ${arg_TIMEOUT} COST ${arg_COST} SKIP_RETURN_CODE 77)
+endfunction()
+
+# mainstay_test(<name> LABEL <unit|golden|simulation|component|bench|tidy|lab> SOURCES ... [ALONE ...] [DEPENDS ...])
+# One GoogleTest program. LABEL, TIMEOUT and COST are for mainstay_describe_tests.
+# ALONE: those of the sources that cannot be compiled with the others, because they define the same names.
+# SHARDS divides the cases of a program that mostly waits among the tests <name>_1, <name>_2, ..., which run in parallel.
+# LONG: only ./test --long runs it.
+function(mainstay_test name)
+  cmake_parse_arguments(arg "LONG" "LABEL;TIMEOUT;COST;SHARDS" "SOURCES;ALONE;DEPENDS" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
   if(arg_LABEL STREQUAL "unit")
     set_property(GLOBAL APPEND PROPERTY MAINSTAY_UNIT_TESTS ${name})
@@ -230,7 +237,7 @@ function(mainstay_test name)
     add_test(NAME ${name} COMMAND ${name})
     set(tests ${name})
   endif()
-  set_tests_properties(${tests} PROPERTIES LABELS "${arg_LABEL}" TIMEOUT ${arg_TIMEOUT} COST ${arg_COST} SKIP_RETURN_CODE 77)
+  mainstay_describe_tests(${tests} LABEL ${arg_LABEL} TIMEOUT ${arg_TIMEOUT} COST ${arg_COST})
   if(arg_LONG)
     set_property(TEST ${tests} APPEND PROPERTY LABELS long)
   endif()

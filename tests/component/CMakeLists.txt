@@ -7,7 +7,7 @@ set_target_properties(membership_probe PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMA
 add_test(NAME component_membership
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/membership_test.py $<TARGET_FILE:membership_probe>
     $<TARGET_FILE:mainstay-quorum> $<TARGET_FILE:mainstay-corosync>)
-set_tests_properties(component_membership PROPERTIES LABELS component TIMEOUT 600 COST 110 SKIP_RETURN_CODE 77)
+mainstay_describe_tests(component_membership LABEL component TIMEOUT 600 COST 110)
 
 mainstay_test(night_masking LABEL night TIMEOUT 900 SOURCES masking_test.cpp DEPENDS mainstay_ocf_compat)
 
@@ -68,10 +68,10 @@ mainstay_long_test(night_config_examples WEIGHT 2
 add_test(NAME component_test_runner COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_runner_test.py)
 set_tests_properties(component_manual component_log_reference component_message_reference
   component_agent_reference component_placement_guide component_test_runner PROPERTIES LABELS component)
-set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
+mainstay_describe_tests(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
   component_tutorial component_api_reference component_config_file component_durable_writes component_read_errors
   component_corosync_conf component_redfish_certificate component_slow_bmc component_interface
-  PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
+  LABEL component TIMEOUT 600)
 # LeakSanitizer does not work under strace.
 set_tests_properties(component_durable_writes component_read_errors PROPERTIES ENVIRONMENT ASAN_OPTIONS=detect_leaks=0)
 # `agent test` would take the memory that AddressSanitizer holds back for a leak.
@@ -87,6 +87,6 @@ add_dependencies(component_systemd mainstay_plugin_systemd mainstay_plugin_apach
 
 # What ./demo runs where it cannot boot hosts.
 add_test(NAME component_standalone_demo COMMAND ${CMAKE_SOURCE_DIR}/tests/lab/standalone-demo ${CMAKE_BINARY_DIR})
-set_tests_properties(component_standalone_demo PROPERTIES LABELS component TIMEOUT 300)
+mainstay_describe_tests(component_standalone_demo LABEL component TIMEOUT 300)
 set_property(TEST component_agent_package component_tutorial APPEND PROPERTY LABELS long)
 set_property(TEST component_manual component_standalone_demo APPEND PROPERTY LABELS docs)

@@ -23,8 +23,8 @@ add_test(NAME component_crm_mon
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_mon.py --tool ${CMAKE_BINARY_DIR}/crm/crm_mon --seed 1 --count ${shown_cibs})
 add_test(NAME component_crm_tools
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_tools.py --tools ${CMAKE_BINARY_DIR}/crm)
-set_tests_properties(component_crm_mon component_crm_tools PROPERTIES LABELS component TIMEOUT 300 SKIP_RETURN_CODE 77)
-set_tests_properties(component_differential component_differential_stories PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
+mainstay_describe_tests(component_crm_mon component_crm_tools LABEL component TIMEOUT 300)
+mainstay_describe_tests(component_differential component_differential_stories LABEL component TIMEOUT 600)
 
 set(compare ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>
   --older $<TARGET_FILE:simulate-as-2.1> --seed {seed} --shrink 1 --out ${CMAKE_CURRENT_BINARY_DIR}/smallest)

@@ -13,4 +13,4 @@ add_custom_target(test_plugins DEPENDS ${test_plugins})
 add_test(NAME component_agent_abi
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_abi_test.py ${CMAKE_CXX_COMPILER}
           ${CMAKE_CURRENT_SOURCE_DIR}/agent_abi.cpp)
-set_tests_properties(component_agent_abi PROPERTIES LABELS component TIMEOUT 120 SKIP_RETURN_CODE 77)
+mainstay_describe_tests(component_agent_abi LABEL component TIMEOUT 120)

@@ -36,13 +36,13 @@ add_test(NAME simulation_remote_situations COMMAND simulation_generated --no-shr
 file(GLOB written CONFIGURE_DEPENDS scenarios/cluster/*.txt)
 add_test(NAME simulation_written COMMAND simulation_generated ${written})
 add_test(NAME simulation_oracle COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/oracle_test.py $<TARGET_FILE:simulation_generated>)
-set_tests_properties(simulation_oracle simulation_written simulation_remote_situations simulation_found simulation_generated
-  PROPERTIES LABELS simulation COST 30 TIMEOUT 900)
+mainstay_describe_tests(simulation_oracle simulation_written simulation_remote_situations simulation_found simulation_generated
+  LABEL simulation COST 30 TIMEOUT 900)
 set(search ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/search.py --simulation $<TARGET_FILE:simulation_generated>
   --program $<TARGET_FILE:mainstay> --older $<TARGET_FILE:simulate-as-2.1>)
 file(GLOB inherited CONFIGURE_DEPENDS scenarios/as_in_pacemaker/*.txt)
 add_test(NAME simulation_as_in_pacemaker COMMAND ${search} --jobs 1 --all-explained ${inherited})
-set_tests_properties(simulation_as_in_pacemaker PROPERTIES LABELS simulation TIMEOUT 300 SKIP_RETURN_CODE 77)
+mainstay_describe_tests(simulation_as_in_pacemaker LABEL simulation TIMEOUT 300)
 mainstay_long_test(gate_simulation_generated GATE SEEDS 6 1000 COMMAND ${search} --first {seed} --count 1000)
 mainstay_long_test(gate_simulation_dense GATE SEEDS 3 1000 COMMAND ${search} --dense --first {seed} --count 1000)
 mainstay_long_test(night_simulation_generated SEEDS 90 10000 COMMAND ${search} --first {seed} --count 10000)

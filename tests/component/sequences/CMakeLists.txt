@@ -6,7 +6,7 @@ set_target_properties(agent_driver PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_B
 
 set(run ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_agent_sequences COMMAND ${run} --count 3 --jobs 2)
-set_tests_properties(component_agent_sequences PROPERTIES LABELS component TIMEOUT 900 COST 60 SKIP_RETURN_CODE 77)
+mainstay_describe_tests(component_agent_sequences LABEL component TIMEOUT 900 COST 60)
 foreach(suite bookworm trixie sid)
   mainstay_long_test(night_agent_sequences_${suite} SEEDS 40 25 COMMAND ${run} --scripts ${suite} --first {seed} --count 25)
 endforeach()
