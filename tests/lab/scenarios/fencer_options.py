@@ -19,6 +19,7 @@ from harness.running import AGENT_SOURCES
 VARIANTS = ("port", "nodeid", "library", "bmc", "kdump", "no_list", "no_reboot", "no_on", "automatic", "required", "on_target")
 LISTED = "pcmk_host_list=vm"
 NO_DEVICE, TIMED_OUT = 105, 124
+SHORT = 4  # A timeout that expires, in seconds. The agent must log its call before that, also on a busy machine.
 ASKS_TWICE = {"calls": "a status plug=vm, a status plug=vm, a off plug=vm"}
 
 
@@ -79,17 +80,18 @@ TABLE = (
     Row("pcmk_status_retries", ("pcmk_host_check=status fails=status pcmk_status_retries=1",), "-F vm", "a status plug=vm", NO_DEVICE),
     Row("pcmk_monitor_retries", (f"{LISTED} fails=monitor,list pcmk_monitor_retries=1 pcmk_list_retries=1",), "-Q a", "a monitor", 1,
         pacemaker={"calls": "a monitor, a list"}),
-    Row("pcmk_off_timeout", (f"{LISTED} hangs=off pcmk_off_timeout=1",), "-F vm -t 500", "a off plug=vm", TIMED_OUT, waits=1),
-    Row("pcmk_reboot_timeout", (f"{LISTED} hangs=reboot pcmk_reboot_timeout=1s",), "-B vm -t 500", "a reboot plug=vm", TIMED_OUT, waits=1),
-    Row("pcmk_off_timeout without reboot", (f"no_reboot {LISTED} hangs=off pcmk_off_timeout=1",), "-B vm -t 500", "a off plug=vm",
-        TIMED_OUT, waits=1),
-    Row("... that is the longer one", (f"no_reboot {LISTED} hangs=off pcmk_off_timeout=2 pcmk_reboot_timeout=1",), "-B vm", "a off plug=vm",
-        TIMED_OUT, waits=2),
-    Row("... with reboot", (f"{LISTED} hangs=reboot pcmk_off_timeout=500 pcmk_reboot_timeout=1",), "-B vm", "a reboot plug=vm", TIMED_OUT,
-        waits=1),
-    Row("pcmk_on_timeout", (f"{LISTED} hangs=on pcmk_on_timeout=1",), "-U vm -t 500", "a on plug=vm", 1, waits=1,
+    Row("pcmk_off_timeout", (f"{LISTED} hangs=off pcmk_off_timeout={SHORT}",), "-F vm -t 500", "a off plug=vm", TIMED_OUT, waits=SHORT),
+    Row("pcmk_reboot_timeout", (f"{LISTED} hangs=reboot pcmk_reboot_timeout={SHORT}s",), "-B vm -t 500", "a reboot plug=vm", TIMED_OUT,
+        waits=SHORT),
+    Row("pcmk_off_timeout without reboot", (f"no_reboot {LISTED} hangs=off pcmk_off_timeout={SHORT}",), "-B vm -t 500", "a off plug=vm",
+        TIMED_OUT, waits=SHORT),
+    Row("... that is the longer one", (f"no_reboot {LISTED} hangs=off pcmk_off_timeout={SHORT} pcmk_reboot_timeout=1",), "-B vm",
+        "a off plug=vm", TIMED_OUT, waits=SHORT),
+    Row("... with reboot", (f"{LISTED} hangs=reboot pcmk_off_timeout=500 pcmk_reboot_timeout={SHORT}",), "-B vm", "a reboot plug=vm",
+        TIMED_OUT, waits=SHORT),
+    Row("pcmk_on_timeout", (f"{LISTED} hangs=on pcmk_on_timeout={SHORT}",), "-U vm -t 500", "a on plug=vm", 1, waits=SHORT,
         pacemaker={"code": TIMED_OUT}),
-    Row("--timeout", (f"{LISTED} hangs=off",), "-F vm -t 1", "a off plug=vm", TIMED_OUT, waits=1),
+    Row("--timeout", (f"{LISTED} hangs=off",), f"-F vm -t {SHORT}", "a off plug=vm", TIMED_OUT, waits=SHORT),
     Row("pcmk_delay_base", (f"{LISTED} pcmk_delay_base=1s",), "-F vm", "a off plug=vm", waits=1),
     Row("pcmk_delay_base by target", (f"{LISTED} 'pcmk_delay_base=x:500s;vm:1s'",), "-F vm", "a off plug=vm", waits=1),
     Row("pcmk_delay_max limits the base", (f"{LISTED} pcmk_delay_base=500s pcmk_delay_max=1s",), "-F vm", "a off plug=vm", waits=1),
