@@ -109,14 +109,15 @@ def main() -> None:
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         baselines = sorted(pool.map(baseline_of, tests), key=lambda baseline: (baseline.test.name not in suite.WHOLE, baseline.seconds))
         end = time.monotonic() + 60 * options.minutes
-        jobs = [pool.submit(detector_of, number, baselines, options.budget) for number in chosen]
+
+        def judge(number: int) -> tuple[bool, str | None]:
+            return (True, detector_of(number, baselines, options.budget)) if time.monotonic() < end else (False, None)
+
         # The mutants are in random order, and each one that has begun counts. The time limit therefore does not bias the score.
-        for number, job in zip(chosen, jobs):
-            if time.monotonic() > end:
-                pool.shutdown(cancel_futures=True)
-            if job.cancelled():
-                break
-            mutant, detector = sample[number], job.result()
+        for number, (has_begun, detector) in zip(chosen, pool.map(judge, chosen)):
+            if not has_begun:
+                continue
+            mutant = sample[number]
             judged += 1
             detected += detector is not None
             survival = "SURVIVES" if any(number in baseline.reached for baseline in baselines) else "NOT REACHED"
