@@ -38,6 +38,22 @@ std::vector<std::string> pending_changes(const Document& document,
   return resources;
 }
 
+std::set<std::string> unconfirmed_withdrawals(const Document& document,
+                                              const std::set<std::string>& nodes) {
+  std::set<std::string> resources;
+  for (const std::string& node : nodes) {
+    for (const pugi::xml_node& history : histories_on(document, node).children()) {
+      const pugi::xml_node last = last_action_of(history);
+      const std::string_view task = value_of(last, "operation");
+      if ((task == "demote" || task == "stop") &&
+          last.attribute("rc-code").as_int() != model::kOcfOk) {
+        resources.emplace(value_of(history, "id"));
+      }
+    }
+  }
+  return resources;
+}
+
 bool may_miss_arrival(const Document& document, const std::string& node) {
   const auto is_running = [](const pugi::xml_node& history) {
     const pugi::xml_node last = last_action_of(history);

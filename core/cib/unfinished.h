@@ -17,6 +17,11 @@ pugi::xml_node last_action_of(const pugi::xml_node& history);
 std::vector<std::string> pending_changes(const Document& document,
                                          const std::set<std::string>& nodes);
 
+/// The resources whose last action on one of `nodes` is a demotion or a stop that has not
+/// succeeded.
+std::set<std::string> unconfirmed_withdrawals(const Document& document,
+                                              const std::set<std::string>& nodes);
+
 /// Whether a live migration to this remote node has begun, and the node may believe that it runs
 /// nothing. It learns of the migration only with migrate_from.
 bool may_miss_arrival(const Document& document, const std::string& node);

@@ -107,6 +107,19 @@ void hold_for_interrupted_actions(Transition& transition, const cib::Document& d
   });
 }
 
+void hold_for_unconfirmed_demotions(Transition& transition, const cib::Document& document,
+                                    const std::set<std::string>& lost) {
+  std::set<std::string> clones;
+  for (const std::string& resource : cib::unconfirmed_withdrawals(document, lost)) {
+    clones.insert(without_number(resource));
+  }
+  if (!clones.empty()) {
+    transition.hold([&](const model::GraphAction& action) {
+      return subject_of(action) == "promote" && clones.contains(without_number(action.resource));
+    });
+  }
+}
+
 void hold_for_actions_in_flight(Transition& transition, const cib::Document& document,
                                 const InFlight& in_flight, const FormerRelations& former) {
   std::vector<std::string> unplanned;

@@ -44,4 +44,10 @@ void hold_for_actions_in_flight(Transition& transition, const cib::Document& doc
 void hold_for_interrupted_actions(Transition& transition, const cib::Document& document,
                                   const std::set<std::string>& lost);
 
+/// The scheduler counts an instance as unpromoted after a failed demotion, because a stop follows.
+/// That stop cannot run on a `lost` node. Until the node is probed or fenced, no other instance is
+/// promoted.
+void hold_for_unconfirmed_demotions(Transition& transition, const cib::Document& document,
+                                    const std::set<std::string>& lost);
+
 }  // namespace mainstay::controller

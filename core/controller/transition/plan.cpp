@@ -177,6 +177,7 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
     order_after_migration_sources(*transition, document, migrations, lost);
     hold_for_actions_in_flight(*transition, input, in_flight, former);
     hold_for_interrupted_actions(*transition, input, lost);
+    hold_for_unconfirmed_demotions(*transition, document, lost);
     order_after_probes(*transition, input, [&] {
       cib::Document alternative = input;
       cib::assume_unprobed_active(alternative);
