@@ -206,15 +206,21 @@ void Transition::link() {
       disconnecting.insert(action.resource);
     }
   }
-  // Such a probe follows the restart of its node, so the stops there cannot wait for it.
-  const auto is_too_late = [&](const model::GraphAction& probe, const model::GraphAction& then) {
-    const auto reconnects = [&](int input) {
+  const auto follows_start_of = [&](const model::GraphAction& action, const std::string& remote) {
+    return std::ranges::any_of(action.inputs, [&](int input) {
       return index_of.contains(input) && starts_connection(graph_.actions[index_of.at(input)]) &&
-             graph_.actions[index_of.at(input)].resource == probe.node;
-    };
-    return is_probe(probe) && is_withdrawal(then.task) && then.node == probe.node &&
-           disconnecting.contains(probe.node) && !migrating.contains(probe.node) &&
-           std::ranges::any_of(probe.inputs, reconnects);
+             graph_.actions[index_of.at(input)].resource == remote;
+    });
+  };
+  // An action that follows the start of a connection cannot precede the migration of that
+  // connection. Nor can a probe that follows the restart of its node precede the stops there.
+  const auto is_too_late = [&](const model::GraphAction& first, const model::GraphAction& then) {
+    if (is_of_connection(then) && migrating.contains(then.resource)) {
+      return is_withdrawal(then.task) && follows_start_of(first, then.resource);
+    }
+    return is_probe(first) && is_withdrawal(then.task) && then.node == first.node &&
+           disconnecting.contains(first.node) && !migrating.contains(first.node) &&
+           follows_start_of(first, first.node);
   };
   for (std::size_t index = 0; index < steps_.size(); ++index) {
     for (const int input : graph_.actions[index].inputs) {
