@@ -41,14 +41,16 @@ bool is_disabled(const ClusterState& state, int resource) {
   return false;
 }
 
-/// A device need not be started to be used: only a constraint keeps it from a node.
+/// A device need not be started to be used: only a constraint keeps it from a node. Bad node
+/// health does not, because that node may be the only one that is left to fence.
 bool may_run(const ClusterState& state, int resource, int node) {
   int score = 0;
   bool named = state.options.symmetric;
   for (int at = resource; at >= 0; at = state.resource(at).parent) {
     for (const model::LocationConstraint& location : state.locations) {
       for (const auto& [where, worth] : location.nodes) {
-        if (location.resource == at && where == node) {
+        if (location.resource == at && where == node &&
+            (worth >= 0 || location.id != model::kNodeHealthConstraint)) {
           score = model::add_scores(score, worth);
           named = true;
         }

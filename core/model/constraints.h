@@ -13,6 +13,9 @@
 
 namespace mainstay::model {
 
+/// The id of the constraints that node health implies. No configured constraint can have it.
+inline constexpr const char* kNodeHealthConstraint = "node health";
+
 struct LocationConstraint {
   std::string id;
   int resource = -1;

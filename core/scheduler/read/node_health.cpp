@@ -79,7 +79,7 @@ void apply_node_health(Reading& reading) {
         continue;
       }
       model::LocationConstraint location;
-      location.id = "node health";
+      location.id = model::kNodeHealthConstraint;
       location.resource = index;
       location.nodes.emplace_back(node, health);
       reading.state.locations.push_back(std::move(location));
