@@ -113,10 +113,13 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
 Exception obstacle_of(World& world, const NodeSet& members) {
   const bool has_first_release = std::ranges::any_of(
       world.nodes, [](const Node& node) { return node.daemon && node.daemon->level() == 0; });
-  // A node without a path to the storage cannot fence.
+  // A node cannot fence with a device that has cut it off, and a fencing requires all paths.
+  const Args paths = fabric_devices(world.scenario);
   const bool is_cut_off = std::ranges::any_of(members, [&](NodeId id) {
     const Node& node = world.node(id);
-    return node.cut_off_since_boot || (members.size() == 1 && !node.reaches_data());
+    return node.cut_off_since_boot ||
+           (members.size() == 1 &&
+            std::ranges::find_first_of(paths, node.switched_off) != paths.end());
   });
   // Nothing proves a reset of a node that never had quorum together with a member, that runs
   // without mainstayd, or that may have withdrawn its watchdog for maintenance.
