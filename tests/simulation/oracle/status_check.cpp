@@ -132,10 +132,12 @@ class Exceptions {
 
   Exception to_resource(const Fact& fact) const {
     const std::string& id = fact.resource;
-    // Maintenance on either end of a live migration leaves it unfinished.
-    const bool migrates = concerns(world_, owners_of(world_, {"allow-migrate=true"}), id);
+    // Maintenance on either end of a live migration leaves it unfinished. As in Pacemaker, it also
+    // prevents the recovery from a failed probe on another node.
+    const bool spans_nodes = concerns(world_, owners_of(world_, {"allow-migrate=true"}), id) ||
+                             display_.failed.contains(id);
     const auto holds_it = [&](const Fact& each) {
-      return migrates && each.resource == id && may_be_in_maintenance(node_id(each.node));
+      return spans_nodes && each.resource == id && may_be_in_maintenance(node_id(each.node));
     };
     const bool is_unmanaged = !configuration_.manages(id) ||
                               may_be_in_maintenance(node_id(fact.node)) ||

@@ -261,6 +261,9 @@ bool Administrator::repair_node(Node& node) {
     world_.causes.on_fault(node, {}, Reach::node);
     node.reset();  // Fabric fencing leaves the reboot to the administrator.
   } else if (!node.daemon && !node.is_enabled()) {
+    if (has_stopped(node.id) && changes_nodelist_) {
+      return false;  // The command may be removing this node.
+    }
     const bool is_new = node.stored_cib().empty();
     if (has_stopped(node.id) || is_new) {
       node.start_cluster();
