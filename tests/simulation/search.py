@@ -34,7 +34,7 @@ UNORDERED = "Pacemaker does not order these actions either"
 ACTION = r"the (?P<{0}>[\w-]+)(?: notification)? of (?P<{0}_resource>\S+)(?: on (?P<{0}_node>\S+))?"
 RELATION = " (?:began before|begins before|begins during|is requested during|begins without) "
 PAIR = re.compile(ACTION.format("then") + RELATION + ACTION.format("first"))
-CHANGE = re.compile(r"Resource action: +\S+ +(start|stop|promote|demote|migrate_to|migrate_from) on")
+CHANGE = re.compile(r"Resource action: +(\S+) +(start|stop|promote|demote|migrate_to|migrate_from) on (\S+)")
 
 
 def vertices(graph, pair, end):
@@ -73,13 +73,36 @@ def with_promotion_scores(text):
     return to_text(cib)
 
 
-def never_ends(scheduler, answer):
-    """Whether the successors of the transition keep changing resources if every action succeeds."""
-    for _ in range(ROUNDS):
-        answer = scheduler(with_promotion_scores(answer.after))
-        if not CHANGE.search(answer.printed):
-            return False
-    return True
+def after_abort(text, answer):
+    """The CIB after the transition, which Pacemaker aborts when a demotion changes a promotion score."""
+    steps = [match.groups() for match in CHANGE.finditer(answer.printed)]
+    tasks = [task for _, task, _ in steps]
+    if "demote" not in tasks or set(tasks[:tasks.index("demote")]) - {"stop"}:
+        return answer.after
+    cib = ET.fromstring(text)
+    for resource, task, node in steps[:tasks.index("demote") + 1]:
+        history = cib.find(f".//node_state[@uname='{node}']//lrm_resource[@id='{resource}']")
+        if history is None or (last := history.find(f"lrm_rsc_op[@id='{resource}_last_0']")) is None:
+            return answer.after
+        key = f"0:0:0:{36 * '0'}"
+        last.attrib |= {"operation": task, "operation_key": f"{resource}_{task}_0", "rc-code": "0", "op-status": "0",
+                        "transition-key": key, "transition-magic": f"0:0;{key}",
+                        "call-id": str(max(int(entry.get("call-id")) for entry in history) + 1)}
+        history[:] = [last]
+    return to_text(cib)
+
+
+def never_ends(scheduler, text):
+    """Whether the successors of the transition keep changing resources if every action succeeds. A transition can end before its
+    abort arrives, so both cases count."""
+    def goes_on(successor, text):
+        for _ in range(ROUNDS + 1):
+            answer = scheduler(text)
+            if not CHANGE.search(answer.printed):
+                return False
+            text = with_promotion_scores(successor(text, answer))
+        return True
+    return goes_on(lambda _, answer: answer.after, text) or goes_on(after_abort, text)
 
 
 def as_read_by_pacemaker(cib):
@@ -110,9 +133,9 @@ def explain(programs, violation, cib):
         return (True, UNORDERED) if leaves_unordered(ours, pair) else (False, "the plan orders these actions")
     if not CHANGE.search(ours.printed):
         return True, "Pacemaker runs no action either"
-    if never_ends(oracle, ours):
+    if never_ends(oracle, to_text(cib)):
         return True, "Pacemaker's transitions do not end either"
-    if found and never_ends(lambda text: simulate([programs.ours, "simulate"], text), ours):
+    if found and never_ends(lambda text: simulate([programs.ours, "simulate"], text), to_text(cib)):
         return True, "the transitions do not end under a rule of Pacemaker 3, which the installed version lacks"
     return False, "the planned actions have not run"
 
