@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
 #include <pugixml.hpp>
 
@@ -11,30 +12,71 @@
 
 namespace mainstay::cib {
 
+namespace {
+
+/// The ids in orderings and colocations. Other tags and templates connect no resources.
+std::set<std::string_view> constrained_ids(const pugi::xml_node& configuration) {
+  std::set<std::string_view> ids;
+  for (const pugi::xml_node& constraint : configuration.child("constraints").children()) {
+    if (constraint.name() != std::string_view("rsc_order") &&
+        constraint.name() != std::string_view("rsc_colocation")) {
+      continue;
+    }
+    for (const char* name : {"first", "then", "rsc", "with-rsc"}) {
+      ids.insert(value_of(constraint, name));
+    }
+    for (const pugi::xml_node& set : constraint.children("resource_set")) {
+      for (const pugi::xml_node& reference : set.children("resource_ref")) {
+        ids.insert(value_of(reference, "id"));
+      }
+    }
+  }
+  return ids;
+}
+
+}  // namespace
+
 Relations::Relations(const Document& document) {
   const pugi::xml_node configuration = document.root().child("configuration");
+  const bool has_aliases = configuration.child("tags").child("tag") ||
+                           configuration.child("resources").child("template");
+  std::set<std::string_view> constrained =
+      has_aliases ? constrained_ids(configuration) : std::set<std::string_view>();
+  std::vector<pugi::xml_node> tags;
   for (const pugi::xml_node& tag : configuration.child("tags").children("tag")) {
-    span_of(value_of(tag, "id"), true);
+    if (constrained.contains(value_of(tag, "id"))) {
+      tags.push_back(tag);
+      span_of(value_of(tag, "id"), true);
+      for (const pugi::xml_node& member : tag.children("obj_ref")) {
+        constrained.insert(value_of(member, "id"));
+      }
+    }
+  }
+  for (const pugi::xml_node& pattern : configuration.child("resources").children("template")) {
+    if (constrained.contains(value_of(pattern, "id"))) {
+      span_of(value_of(pattern, "id"), true);
+    }
   }
   // Collectives come first, because a name without a span is taken for a primitive.
   for (const pugi::xml_node& resource : configuration.child("resources").children()) {
-    if (resource.name() != std::string_view("primitive")) {
+    if (resource.name() != std::string_view("primitive") &&
+        resource.name() != std::string_view("template")) {
       add_collective(resource);
     }
   }
   for (const pugi::xml_node& primitive : configuration.child("resources").children("primitive")) {
     add_primitive(primitive);
   }
-  for (const pugi::xml_node& tag : configuration.child("tags").children("tag")) {
+  for (const pugi::xml_node& tag : tags) {
     for (const pugi::xml_node& member : tag.children("obj_ref")) {
       contain(span_of(value_of(tag, "id")), span_of(value_of(member, "id")));
     }
   }
   for (const pugi::xml_node& constraint : configuration.child("constraints").children()) {
     if (constraint.name() == std::string_view("rsc_order")) {
-      add_constraint(constraint, "first", "then");
+      add_constraint(constraint, "first", "then", edges_);
     } else if (constraint.name() == std::string_view("rsc_colocation")) {
-      add_constraint(constraint, "with-rsc", "rsc");
+      add_constraint(constraint, "with-rsc", "rsc", colocations_);
     }
   }
   find_components();
@@ -57,7 +99,8 @@ void Relations::contain(const Span& whole, const Span& member) {
 
 void Relations::add_primitive(const pugi::xml_node& primitive) {
   const std::string_view id = value_of(primitive, "id");
-  if (primitive.attribute("template")) {
+  if (primitive.attribute("template") &&
+      spans_.contains(std::string(value_of(primitive, "template")))) {
     contain(span_of(value_of(primitive, "template"), true), span_of(id));
   }
   for (const pugi::xml_node& set : primitive.children("meta_attributes")) {
@@ -98,10 +141,13 @@ void Relations::add_collective(const pugi::xml_node& collective) {
 }
 
 void Relations::add_constraint(const pugi::xml_node& constraint, const char* first,
-                               const char* then) {
+                               const char* then, Edges& edges) {
+  const auto link = [&edges](const Span& earlier, const Span& later) {
+    edges.emplace_back(earlier.second, later.first);
+  };
   if (constraint.attribute(first)) {
     const Span earlier = span_of(value_of(constraint, first));
-    order(earlier, span_of(value_of(constraint, then)));
+    link(earlier, span_of(value_of(constraint, then)));
   }
   std::optional<Span> previous_set;
   for (const pugi::xml_node& set : constraint.children("resource_set")) {
@@ -113,12 +159,12 @@ void Relations::add_constraint(const pugi::xml_node& constraint, const char* fir
       const Span member = span_of(value_of(reference, "id"));
       contain(whole, member);
       if (previous && is_sequential) {
-        order(*previous, member);
+        link(*previous, member);
       }
       previous = member;
     }
     if (previous_set) {
-      order(*previous_set, whole);
+      link(*previous_set, whole);
     }
     previous_set = whole;
   }
@@ -133,12 +179,18 @@ void Relations::find_components() {
     }
     return vertex;
   };
-  for (const auto& [from, to] : edges_) {
-    const std::size_t root = root_of(from);
-    components_[root_of(to)] = root;
+  for (const Edges* edges : {&edges_, &colocations_}) {
+    for (const auto& [from, to] : *edges) {
+      const std::size_t root = root_of(from);
+      components_[root_of(to)] = root;
+    }
   }
   for (std::size_t vertex = 0; vertex < components_.size(); ++vertex) {
     components_[vertex] = root_of(vertex);
+  }
+  for (const auto& [id, span] : spans_) {
+    std::string& name = set_names_[components_[span.first]];
+    name = name.empty() ? id : std::min(name, id);
   }
 }
 
@@ -153,13 +205,13 @@ std::optional<std::size_t> Relations::vertex_of(std::string_view resource) const
   return bundle == bundles_.end() ? std::nullopt : std::optional(spans_.at(*bundle).first);
 }
 
-std::optional<std::size_t> Relations::component_of(std::string_view resource) const {
+std::string Relations::set_of(std::string_view resource) const {
   const std::optional<std::size_t> vertex = vertex_of(resource);
-  return vertex ? std::optional(components_[*vertex]) : std::nullopt;
+  return vertex ? set_names_.at(components_[*vertex])
+                : std::string(resource.substr(0, resource.find(':')));
 }
 
-Relations::Relatives::Relatives(const Relations& relations,
-                                const std::vector<std::string>& resources)
+Relations::Neighbors::Neighbors(const Relations& relations, std::string_view resource)
     : relations_(&relations), reached_(relations.components_.size()) {
   for (const bool is_forward : {true, false}) {
     std::unordered_multimap<std::size_t, std::size_t> next;
@@ -167,10 +219,8 @@ Relations::Relatives::Relatives(const Relations& relations,
       next.emplace(is_forward ? from : to, is_forward ? to : from);
     }
     std::vector<std::size_t> open;
-    for (const std::string& resource : resources) {
-      if (const std::optional<std::size_t> vertex = relations.vertex_of(resource)) {
-        open.push_back(*vertex);
-      }
+    if (const std::optional<std::size_t> vertex = relations.vertex_of(resource)) {
+      open.push_back(*vertex);
     }
     while (!open.empty()) {
       const std::size_t vertex = open.back();
@@ -183,7 +233,7 @@ Relations::Relatives::Relatives(const Relations& relations,
   }
 }
 
-bool Relations::Relatives::contains(std::string_view resource) const {
+bool Relations::Neighbors::contains(std::string_view resource) const {
   const std::optional<std::size_t> vertex = relations_->vertex_of(resource);
   return vertex && reached_[*vertex];
 }

@@ -25,12 +25,12 @@ class Relations {
  public:
   explicit Relations(const Document& document);
 
-  /// The resources that come before or after given ones, directly or not. Two resources that only
-  /// depend on the same third one are not relatives. The instances of a clone are.
-  class Relatives {
+  /// The resources that groups, containers and orderings place before or after a given one,
+  /// directly or not. Two resources that only depend on the same third one are not neighbors.
+  class Neighbors {
    public:
     /// `relations` must outlive this object.
-    Relatives(const Relations& relations, const std::vector<std::string>& resources);
+    Neighbors(const Relations& relations, std::string_view resource);
     bool contains(std::string_view resource) const;
 
    private:
@@ -38,11 +38,12 @@ class Relations {
     std::vector<bool> reached_;
   };
 
-  /// Equal for resources that any chain of relations connects; none for an unrelated resource.
-  std::optional<std::size_t> component_of(std::string_view resource) const;
+  /// Names the set of the resources that any chain of relations connects with this one.
+  std::string set_of(std::string_view resource) const;
+  bool has_relatives(std::string_view resource) const { return vertex_of(resource).has_value(); }
 
   bool operator==(const Relations& other) const {
-    return edges_ == other.edges_ && spans_ == other.spans_;
+    return edges_ == other.edges_ && colocations_ == other.colocations_ && spans_ == other.spans_;
   }
 
  private:
@@ -51,17 +52,22 @@ class Relations {
 
   Span span_of(std::string_view id, bool has_members = false);
   std::optional<std::size_t> vertex_of(std::string_view resource) const;
+  using Edges = std::vector<std::pair<std::size_t, std::size_t>>;
+
   void order(const Span& first, const Span& then) { edges_.emplace_back(first.second, then.first); }
   void contain(const Span& whole, const Span& member);
   void add_primitive(const pugi::xml_node& primitive);
   void add_collective(const pugi::xml_node& collective);
-  void add_constraint(const pugi::xml_node& constraint, const char* first, const char* then);
+  void add_constraint(const pugi::xml_node& constraint, const char* first, const char* then,
+                      Edges& edges);
   void find_components();
 
   std::unordered_map<std::string, Span> spans_;
   std::vector<std::string> bundles_;
-  std::vector<std::pair<std::size_t, std::size_t>> edges_;
-  std::vector<std::size_t> components_;  ///< by vertex
+  Edges edges_;
+  Edges colocations_;
+  std::vector<std::size_t> components_;                     ///< by vertex
+  std::unordered_map<std::size_t, std::string> set_names_;  ///< by component
 };
 
 }  // namespace mainstay::cib

@@ -20,35 +20,20 @@ pugi::xml_node last_action_of(const pugi::xml_node& history) {
   return child_with(history, "lrm_rsc_op", "id", std::string(value_of(history, "id")) + "_last_0");
 }
 
-std::vector<std::string> pending_changes(const Document& document,
-                                         const std::set<std::string>& nodes) {
+std::vector<std::string> unconfirmed_changes(const Document& document, const std::string& node) {
   const auto is_pending_change = [](const pugi::xml_node& entry) {
     const std::string_view task = value_of(entry, "operation");
     return entry.attribute("op-status").as_int() == model::kOpPending && task != "monitor" &&
            task != "notify" && !task.starts_with("reload");
   };
   std::vector<std::string> resources;
-  for (const std::string& node : nodes) {
-    for (const pugi::xml_node& history : histories_on(document, node).children()) {
-      if (history.find_child(is_pending_change)) {
-        resources.emplace_back(value_of(history, "id"));
-      }
-    }
-  }
-  return resources;
-}
-
-std::set<std::string> unconfirmed_withdrawals(const Document& document,
-                                              const std::set<std::string>& nodes) {
-  std::set<std::string> resources;
-  for (const std::string& node : nodes) {
-    for (const pugi::xml_node& history : histories_on(document, node).children()) {
-      const pugi::xml_node last = last_action_of(history);
-      const std::string_view task = value_of(last, "operation");
-      if ((task == "demote" || task == "stop") &&
-          last.attribute("rc-code").as_int() != model::kOcfOk) {
-        resources.emplace(value_of(history, "id"));
-      }
+  for (const pugi::xml_node& history : histories_on(document, node).children()) {
+    const pugi::xml_node last = last_action_of(history);
+    const std::string_view task = value_of(last, "operation");
+    if (history.find_child(is_pending_change) ||
+        ((task == "demote" || task == "stop") &&
+         last.attribute("rc-code").as_int() != model::kOcfOk)) {
+      resources.emplace_back(value_of(history, "id"));
     }
   }
   return resources;

@@ -2,7 +2,6 @@
 // Finds the actions in the history that have left their resources in an unknown state.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
@@ -13,14 +12,9 @@ namespace mainstay::cib {
 /// The entry of an lrm_resource for its last action or probe; null if it has none.
 pugi::xml_node last_action_of(const pugi::xml_node& history);
 
-/// The resources with a pending action on one of `nodes` that changes their state.
-std::vector<std::string> pending_changes(const Document& document,
-                                         const std::set<std::string>& nodes);
-
-/// The resources whose last action on one of `nodes` is a demotion or a stop that has not
-/// succeeded.
-std::set<std::string> unconfirmed_withdrawals(const Document& document,
-                                              const std::set<std::string>& nodes);
+/// The resources that have a pending change on that node, or whose last action there is a demotion
+/// or a stop that has not succeeded.
+std::vector<std::string> unconfirmed_changes(const Document& document, const std::string& node);
 
 /// Whether a live migration to this remote node has begun, and the node may believe that it runs
 /// nothing. It learns of the migration only with migrate_from.

@@ -13,15 +13,15 @@ mainstay_library(controller
     storage/configuration_storage.cpp storage/durability.cpp storage/live_migrations.cpp storage/predecessor.cpp
     storage/restart_recorder.cpp
     clients/clients.cpp clients/fencing_requests.cpp
-    transition/describe.cpp transition/in_flight_order.cpp transition/migration_order.cpp transition/plan.cpp
-    transition/probe_order.cpp transition/real_planner.cpp transition/transition.cpp transition/unseen_order.cpp
+    transition/action_budget.cpp transition/former_relations.cpp transition/owed_notifications.cpp transition/scheduler.cpp
+    transition/transition.cpp transition/transitions.cpp
     fencing/fencing_coordinator.cpp fencing/latecomers.cpp
     remote/remote_deadlines.cpp remote/remote_policy.cpp remote/remote_sessions.cpp remote/remote_supervisor.cpp
-    dc/announcements.cpp dc/background_plan.cpp dc/designated_controller.cpp dc/outages.cpp dc/setback_review.cpp
-    dc/start_retries.cpp
+    dc/announcements.cpp dc/background_plan.cpp dc/designated_controller.cpp dc/outages.cpp dc/plan_input.cpp
+    dc/setback_review.cpp dc/start_retries.cpp
     departure/departure.cpp departure/watchdog_notice.cpp
     join/join.cpp
     handlers/action_handler.cpp handlers/attribute_handler.cpp handlers/change_handler.cpp handlers/fencing_handler.cpp
     handlers/local_actions.cpp handlers/remote_handler.cpp
     controller.cpp ordered_messages.cpp status.cpp
-  DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing)
+  DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing mainstay_planner)

@@ -40,9 +40,9 @@ bool depends_on_all_messages(const Event& event) {
 }  // namespace
 
 Controller::Controller(model::Node self, cib::Document stored, const std::string& instance_id,
-                       Planner planner, int level, const cib::Accepted& accepted)
+                       Scheduler schedule, int level, const cib::Accepted& accepted)
     : state_(std::make_unique<State>(std::move(self), Replica(std::move(stored), accepted),
-                                     instance_id, planner ? std::move(planner) : real_planner(),
+                                     instance_id, schedule ? std::move(schedule) : real_scheduler(),
                                      level)) {}
 Controller::Controller(Controller&&) noexcept = default;
 Controller& Controller::operator=(Controller&&) noexcept = default;
@@ -90,13 +90,13 @@ void Controller::check(Invariants& invariants) {
 }
 
 Controller::State::State(model::Node self, Replica stored, const std::string& instance,
-                         Planner planner, int level)
+                         Scheduler schedule, int level)
     : place_(std::move(self)),
       replica_(std::move(stored)),
       inbox_(node_, transport_, level),
       predecessor_(node_, attributes_.own(), level),
       sessions_(node_, local_, migrations_.all(), uuid_of(instance)),
-      dc_(node_, fencer_, migrations_.all(), std::move(planner), uuid_of(instance)),
+      dc_(node_, fencer_, migrations_.all(), std::move(schedule), uuid_of(instance)),
       departure_(
           node_,
           {place_, replica_, transport_, contact_, local_, predecessor_, clients_, dc_, watchdog_},

@@ -12,7 +12,7 @@
 #include "core/cib/document.h"
 #include "core/controller/context/effect.h"
 #include "core/controller/context/event.h"
-#include "core/controller/transition/plan.h"
+#include "core/controller/transition/scheduler.h"
 #include "core/controller/wire/messages.h"
 #include "core/fencing/record.h"
 #include "core/model/cluster_status.h"
@@ -35,10 +35,10 @@ struct ClusterInfo : model::ClusterStatus {
 class Controller {
  public:
   /// `stored` is the CIB found on disk, or a new one. `instance_id` is unique to this process.
-  /// Without a planner the real scheduler plans. A lower `level` is that of an earlier release.
+  /// Without `schedule`, the real scheduler plans. A lower `level` is that of an earlier release.
   /// `accepted` was found with `stored`.
   Controller(model::Node self, cib::Document stored, const std::string& instance_id,
-             Planner planner = {}, int level = kLevel, const cib::Accepted& accepted = {});
+             Scheduler schedule = {}, int level = kLevel, const cib::Accepted& accepted = {});
   Controller(Controller&&) noexcept;
   Controller& operator=(Controller&&) noexcept;
   ~Controller();

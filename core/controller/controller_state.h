@@ -18,7 +18,8 @@ namespace mainstay::controller {
 
 class Controller::State {
  public:
-  State(model::Node self, Replica stored, const std::string& instance, Planner planner, int level);
+  State(model::Node self, Replica stored, const std::string& instance, Scheduler schedule,
+        int level);
 
   std::vector<Effect> handle(const Event& event, Now now);
   ClusterInfo info() const;

@@ -11,9 +11,10 @@ namespace {
 /// Frequent messages that leave the RestartRecord as it is, or that a PlanReport follows.
 bool is_routine(const Message& message) {
   const auto* result = std::get_if<OperationResult>(&message);
-  return result != nullptr ? is_expected(*result)
-                           : holds_one_of<RunActions, RemoteReport, RemoteConnected,
-                                          RemoteUnreachable, Barrier, Stored>(message);
+  return result != nullptr
+             ? is_expected(*result)
+             : holds_one_of<RunActions, OweNotifications, RemoteReport, RemoteConnected,
+                            RemoteUnreachable, Barrier, Stored>(message);
 }
 
 }  // namespace
@@ -115,6 +116,11 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
           [&](const EditCib& edit) { change_handler_.apply(from, sent, edit); },
           [&](const SwapCib& swap) { change_handler_.apply(from, sent, swap); },
           [&](const RunActions& run) { action_handler_.apply(sent, run); },
+          [&](const OweNotifications& owed) {
+            if (!is_own) {
+              dc_.take_owed(owed);
+            }
+          },
           [&](const OperationResult& result) { action_handler_.apply(sent, result); },
           [&](const OperationCancelled& cancelled) { action_handler_.apply(cancelled); },
           [&](const OperationLost& lost) { action_handler_.apply(sent, lost); },

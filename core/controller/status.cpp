@@ -59,6 +59,7 @@ ClusterInfo Controller::State::info() const {
   }
   info.past_fencings = node_.fencings().past();
   info.blocked = node_.replica().report().blocked;
+  info.waiting = node_.replica().report().waiting;
   if (const auto* local_shutdown = place_.in<LocalShutdown>();
       local_shutdown != nullptr && local_shutdown->missed) {
     info.blocked.push_back(departure_.condition());
@@ -128,6 +129,7 @@ void Controller::State::check(Invariants& invariants) {
   contact_.check(invariants);
   clients_.check(invariants);
   fencer_.check(invariants);
+  dc_.check(invariants);
   sessions_.check(invariants);
 
   // A node that has missed a ring learns only at the end of the round that its replica is outdated.

@@ -133,22 +133,22 @@ void add_action(report::XmlLines& xml, const model::GraphAction& action) {
   }
   Attributes attributes;
   if (action.kind == ActionKind::pseudo) {
-    attributes.emplace_back(
-        "task", action.label.empty()
-                    ? action.task
-                    : formatted("{}_{}_{}", action.label, action.task, action.interval.count()));
+    attributes.emplace_back("task", action.label.empty()
+                                        ? action.task.name()
+                                        : formatted("{}_{}_{}", action.label, action.task.name(),
+                                                    action.interval.count()));
     if (!action.node.empty()) {
       attributes.emplace_back("node", action.node);
     }
     xml.add("pseudo_action", attributes);
-  } else if (action.task == "cancel" || action.kind == ActionKind::resource) {
-    attributes = {{"resource", action.label}, {"op", action.task}, {"node", action.node}};
+  } else if (action.task == model::Task::cancel || action.kind == ActionKind::resource) {
+    attributes = {{"resource", action.label}, {"op", action.task.name()}, {"node", action.node}};
     if (action.interval > Duration(0)) {
       attributes.emplace_back("interval", std::to_string(action.interval.count()));
     }
     xml.add("rsc_action", attributes);
   } else {
-    attributes = {{"task", action.task}, {"node", action.node}};
+    attributes = {{"task", action.task.name()}, {"node", action.node}};
     if (!action.label.empty()) {
       attributes.emplace_back("id", action.label);
     }

@@ -3,17 +3,12 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include <pugixml.hpp>
-
 #include "core/base/format.h"
-#include "core/cib_edit/cib_index.h"
 #include "core/fencing/choice.h"
-#include "core/forecast/reachable.h"
 #include "core/model/node_kind.h"
 
 namespace mainstay::forecast {
@@ -59,33 +54,6 @@ std::string play_fencing(const model::ClusterState& state, const fencing::Fencin
   }
 }
 
-/// The ids of the action `first` and of all actions that wait for it, directly or not.
-std::set<int> with_dependents(const model::TransitionGraph& graph, int first) {
-  std::multimap<int, int> followers;
-  for (const model::GraphAction& action : graph.actions) {
-    for (const int input : action.inputs) {
-      followers.emplace(input, action.id);
-    }
-  }
-  return reachable_from({first}, followers);
-}
-
-void block_behind(model::TransitionGraph& graph, const model::GraphAction& fence) {
-  const std::set<int> blocked = with_dependents(graph, fence.id);
-  std::set<std::string> resources;
-  for (model::GraphAction& action : graph.actions) {
-    if (blocked.contains(action.id)) {
-      action.runnable = false;
-      resources.insert({action.resource, action.label});
-    }
-  }
-  for (model::Decision& decision : graph.decisions) {
-    const bool is_fencing = decision.verb == model::Decision::Verb::fence;
-    decision.blocked = decision.blocked || (is_fencing ? decision.subject == fence.node
-                                                       : resources.contains(decision.subject));
-  }
-}
-
 /// Unfencing has the same kind of action, for a node that is a clean member.
 std::vector<model::GraphAction> fencing_actions(const model::TransitionGraph& graph,
                                                 const model::ClusterState& state) {
@@ -120,22 +88,14 @@ FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterS
   return {.impossible = std::move(impossible), .doubtful = {}};
 }
 
-Strings apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
-                               const model::ClusterState& state) {
-  const std::vector<model::GraphAction> fences = fencing_actions(graph, state);
-  if (fences.empty()) {
-    return {};
-  }
-  const auto document = cib::Document::parse(cib_edit::xml_text(cib), "the planned CIB");
-  if (!document) {
-    return {"cannot check whether fencing is possible: " + document.error().context};
-  }
+Strings forecast_fencings(const model::TransitionGraph& graph, const cib::Document& cib,
+                          const model::ClusterState& state, planner::Fencings& fencings) {
   Strings warnings;
-  for (const model::GraphAction& fence : fences) {
+  for (const model::GraphAction& fence : fencing_actions(graph, state)) {
     const auto [impossible, doubtful] =
-        forecast_fencing(*document, state, fence.node, fencing::Places::online);
+        forecast_fencing(cib, state, fence.node, fencing::Places::online);
     if (!impossible.empty()) {
-      block_behind(graph, fence);
+      fencings.awaited[fence.node] = impossible;
     }
     if (!impossible.empty() || !doubtful.empty()) {
       warnings.push_back(

@@ -11,6 +11,7 @@
 #include "core/fencing/fencing_config.h"
 #include "core/model/cluster_state.h"
 #include "core/model/transition_graph.h"
+#include "core/planner/situation.h"
 
 namespace mainstay::forecast {
 
@@ -26,11 +27,10 @@ struct FencingForecast {
 FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterState& state,
                                  const std::string& node, fencing::Places places);
 
-/// The scheduler assumes that all fencing succeeds. This marks each fencing operation in `graph`
-/// that is impossible as blocked, together with all that waits for it. Returns a warning for each
-/// impossible or doubtful one. `cib` is the <cib> element from which `state` was read.
-Strings apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
-                               const model::ClusterState& state);
+/// The scheduler assumes that all fencing succeeds. This adds each fencing operation in `graph`
+/// that is impossible to `fencings`. Returns a warning for each impossible or doubtful one.
+Strings forecast_fencings(const model::TransitionGraph& graph, const cib::Document& cib,
+                          const model::ClusterState& state, planner::Fencings& fencings);
 
 /// The forecast for each enabled remote node, by name. An exact forecast reads all devices. After
 /// the first 32 nodes, one is therefore made only if no device covers the node.

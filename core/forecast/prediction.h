@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The next transition for a CIB. Every forecast gets its decisions here, from the real scheduler
-// and the real choice of fence devices.
+// The next transition for a CIB. Every forecast gets its decisions here, from the real scheduler,
+// the real planner and the real choice of fence devices.
 #pragma once
 
 #include "core/base/words.h"
@@ -13,9 +13,9 @@ namespace mainstay::forecast {
 
 struct Prediction {
   model::ClusterState state;  ///< before the transition
-  /// A fencing operation that is impossible is blocked, with all that waits for it.
+  /// The actions that the planner would not run are blocked, such as an impossible fencing.
   model::TransitionGraph graph;
-  Strings fencing_faults;  ///< why such an operation is impossible or likely to fail
+  Strings fencing_faults;  ///< why they are, or why a fencing is likely to fail
 };
 
 /// `cib` is a <cib> element. `trace` receives the scores. Errors: the CIB cannot be read.

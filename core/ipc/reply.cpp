@@ -62,6 +62,7 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec.added("stale", status.stale);
   codec("in_flight", status.in_flight);
   codec("blocked", status.blocked);
+  codec.optional("waiting", status.waiting);
   codec("notices", status.notices);
   codec("daemon_version", status.daemon_version);
   codec("private_attributes", status.private_attributes);

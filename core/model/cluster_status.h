@@ -20,6 +20,8 @@ struct ClusterStatus {
   std::vector<std::string> in_flight;  ///< "start VIP on node1"
   /// Decisions of the last plan that cannot be carried out, full sentences.
   std::vector<std::string> blocked;
+  /// The actions that wait for others although the scheduler does not order them, and why.
+  std::vector<std::string> waiting = {};
   PrivateAttributes private_attributes;
   /// corosync has stopped delivering messages, so everything here may be out of date.
   bool stale = false;

@@ -12,6 +12,7 @@
 #include "core/model/decision.h"
 #include "core/model/reason.h"
 #include "core/model/setback.h"
+#include "core/model/task.h"
 #include "core/model/values.h"
 
 namespace mainstay::model {
@@ -29,8 +30,7 @@ enum class ActionKind {
 struct GraphAction {
   int id = 0;
   ActionKind kind = ActionKind::resource;
-  std::string
-      task;  ///< start, stop, monitor, cancel, promote, …, stonith, do_shutdown, clear_failcount
+  Task task;
   std::string resource;  ///< empty for node-wide actions; what agents and history call it
   std::string label;     ///< the same for people: an instance of a clone with its number
   std::string node_id;   ///< of `node`
@@ -59,7 +59,7 @@ struct TransitionGraph {
   /// When the same input would be decided differently only because time passed (rules,
   /// failure-timeout, …).
   std::optional<WallTime> recheck_at;
-  Setbacks setbacks = {};  ///< set only by the planner of the DC
+  Setbacks setbacks = {};  ///< set only for the DC
   bool operator==(const TransitionGraph&) const = default;
 };
 

@@ -157,9 +157,9 @@ void ClusterRole::create_controller(const model::View& view) {
   // This identifies the process among all that ever run on any node.
   const std::string instance = formatted("{}-{}-{}", self.name, parts_.process_id,
                                          system_.loop.now().wall.time_since_epoch().count());
-  controller_.emplace(self, std::move(stored_.loaded.document), instance, tuning_.planner,
+  controller_.emplace(self, std::move(stored_.loaded.document), instance, tuning_.scheduler,
                       tuning_.level, stored_.loaded.accepted);
-  if (!tuning_.planner) {
+  if (!tuning_.scheduler) {
     controller_->explain_with(history::withdrawal_reasons);
   }
   controller_->plan_in_background(tuning_.large_cib);

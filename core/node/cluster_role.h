@@ -28,7 +28,7 @@ namespace mainstay::node {
 /// Only a simulation changes these.
 struct Tuning {
   int level = controller::kLevel;          ///< a lower one imitates an earlier release
-  controller::Planner planner = {};        ///< replaces the scheduler
+  controller::Scheduler scheduler = {};    ///< replaces the scheduler
   std::size_t large_cib = cib::kLargeCib;  ///< a CIB with more elements is scheduled in a thread
   bool does_housekeeping = true;  ///< records the history and compacts the CIB, which take time
 };

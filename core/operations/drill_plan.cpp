@@ -52,7 +52,8 @@ bool is_stopped_first(const model::TransitionGraph& graph, const DrillTarget& ta
   std::vector<int> open;
   for (const model::GraphAction& action : graph.actions) {
     by_id[action.id] = &action;
-    if (action.task == "stop" && action.resource == target.resource && action.node == target.node) {
+    if (action.task == model::Task::stop && action.resource == target.resource &&
+        action.node == target.node) {
       open = action.inputs;
     }
   }

@@ -186,7 +186,7 @@ void RemoteController::take(const link::Run& message) {
   if (!actions_.emplace(action.key, 0).second) {
     return;
   }
-  if (action.task == "cancel") {
+  if (action.task == model::Task::cancel) {
     report(local_.cancel(action, out_), action.key);
     return;
   }
@@ -206,7 +206,8 @@ void RemoteController::take(const link::Align& message) {
   const std::set<std::string> recurring(message.recurring.begin(), message.recurring.end());
   emit(local_.keep_only([&](const controller::DispatchedAction& action) {
     return actions_.contains(action.key) ||
-           recurring.contains(cib::operation_key(action.resource, action.task, action.interval));
+           recurring.contains(
+               cib::operation_key(action.resource, action.task.name(), action.interval));
   }));
   local_.report_again([&](const std::string& resource) {
     return std::ranges::count(message.failed, resource) == 0 &&

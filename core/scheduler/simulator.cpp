@@ -59,8 +59,8 @@ class Simulator {
   void perform(const GraphAction& action) {
     if (action.kind == ActionKind::fence) {
       fence(action);
-    } else if (action.kind == ActionKind::resource && action.task != "delete" &&
-               action.task != "notify") {
+    } else if (action.kind == ActionKind::resource && action.task != model::Task::remove &&
+               action.task != model::Task::notify) {
       record(action);
     }
   }
@@ -134,7 +134,7 @@ class Simulator {
     cib::write_operation(
         resource, {.node = action.node,
                    .resource = id,
-                   .operation = action.task,
+                   .operation = action.task.name(),
                    .interval = action.interval,
                    .transition_key = formatted("{}:-1:{}:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx",
                                                action.id, action.expected_rc),

@@ -22,7 +22,7 @@ OF_A_DISTRIBUTION = re.compile(
 # The directories that a directory may include besides itself. A directory that is missing here fails the test.
 BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
-DECISIONS = CIB + ["core/scheduler", "core/fencing"]
+DECISIONS = CIB + ["core/scheduler", "core/fencing", "core/planner"]
 TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/forecast", "core/report"]
 OS = ["core/timer", "core/os"]
 PARTS = OS + ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
@@ -40,6 +40,7 @@ LAYERS = {
     "core/cib_store": CIB,
     "core/scheduler": CIB,
     "core/fencing": CIB + ["core/scheduler"],
+    "core/planner": CIB,
     "core/timer": VALUES,
     "core/os": BASE + ["core/timer"],
     "core/controller": DECISIONS,
@@ -80,7 +81,7 @@ ROOMS = {
 LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", *COMMAND,
                       "core/forecast/", "core/history/", "core/operations/",
-                      "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/transition/real_planner.cpp", "core/config_yaml/"),
+                      "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/transition/scheduler.cpp", "core/config_yaml/"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
     r"boost/asio.*": ("core/os/linux/", "core/executor/host/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
                       "core/http/client.cpp", "core/api/", *COMMAND, "core/remote/", "plugins/"),

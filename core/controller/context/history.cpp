@@ -47,7 +47,7 @@ void History::record_withdrawals(const RunActions& run) {
   for (const DispatchedAction& action : run.actions) {
     if (is_withdrawal(action.task) && node_.in_flight().contains(action.key)) {
       const auto reason = run.reasons.find(action.key);
-      add(model::observed::Withdrawal{action.resource, action.node, action.task,
+      add(model::observed::Withdrawal{action.resource, action.node, action.task.name(),
                                       reason == run.reasons.end() ? "" : reason->second});
     }
   }

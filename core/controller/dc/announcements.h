@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The notifications that were sent before actions that have not begun yet. Each new transition
-// would send them again, so a stream of changes could postpone those actions without end.
+// As in Pacemaker, a new transition repeats the notifications before its actions. A stream of
+// changes could postpone those actions without end, so an unchanged one is repeated only once.
 #pragma once
 
 #include <cstdint>
-#include <set>
+#include <map>
+#include <string>
 
 #include "core/controller/transition/transition.h"
 
@@ -14,12 +15,15 @@ class Announcements {
  public:
   /// Call it for each action that is sent.
   void note(const model::GraphAction& action);
-  /// Skips the ready notifications of a new transition that equal one that was sent, and forgets
-  /// those that the transition lacks.
-  void skip_repeated(Transition& transition);
+  /// Skips the ready notifications of a new transition that were sent often enough.
+  void skip_repeated(Transition& transition) const;
 
  private:
-  std::set<std::uint64_t> sent_;  ///< fingerprints
+  struct Sent {
+    std::uint64_t fingerprint = 0;
+    int times = 0;
+  };
+  std::map<std::string, Sent> sent_;  ///< by recipient and subject
 };
 
 }  // namespace mainstay::controller

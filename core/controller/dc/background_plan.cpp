@@ -7,47 +7,53 @@
 
 namespace mainstay::controller {
 
-BackgroundPlan::BackgroundPlan(std::function<Result<Transition>(Reasons&)> compute,
-                               const InFlight& in_flight)
-    : job_(std::make_shared<Job>()) {
+BackgroundPlan::BackgroundPlan(std::function<Result<planner::Plan>(Reasons&)> compute,
+                               std::set<std::string> awaited)
+    : job_(std::make_shared<Job>()), awaited_(std::move(awaited)) {
   job_->compute = std::move(compute);
-  for (const auto& [key, action] : in_flight) {
-    results_.try_emplace(key);
-  }
 }
 
 std::function<void()> BackgroundPlan::job() const {
   // The job also frees the copy of the CIB.
-  return [job = job_] { job->transition = std::exchange(job->compute, nullptr)(job->reasons); };
+  return [job = job_] { job->plan = std::exchange(job->compute, nullptr)(job->reasons); };
 }
 
-void BackgroundPlan::missed(const OperationResult& result) {
-  const auto awaited = results_.find(result.action.key);
-  if (awaited != results_.end() && !awaited->second) {
-    awaited->second = result;
-  } else {
-    changed_resources_.insert(result.action.resource);
+void BackgroundPlan::missed_end(const std::string& key, bool success) {
+  if (awaited_.erase(key) > 0) {
+    ends_.emplace_back(key, success);
   }
 }
 
-BackgroundPlan::Outcome BackgroundPlan::take() {
-  Outcome outcome{std::move(*job_->transition), std::move(job_->reasons)};
-  Result<Transition>& transition = outcome.transition;
-  outcome.is_urgent = has_missed_attribute_ || !changed_resources_.empty();
-  for (const auto& [key, result] : results_) {
-    if (result && !(transition && transition->finish(*result))) {
-      changed_resources_.insert(result->action.resource);
-      outcome.is_urgent = outcome.is_urgent || !has_found_active(*result);
-    }
+void BackgroundPlan::missed_surprise(const OperationResult& result) {
+  changed_resources_.insert(result.action.resource);
+  is_urgent_ = is_urgent_ || !has_found_active(result);
+}
+
+Result<planner::Plan> BackgroundPlan::take(Reasons& reasons) {
+  reasons = std::move(job_->reasons);
+  return std::move(*job_->plan);
+}
+
+bool BackgroundPlan::catch_up(Transition& transition) const {
+  for (const auto& [key, success] : ends_) {
+    transition.finish(key, success);
   }
-  outcome.is_superseded = has_missed_attribute_ || !changed_resources_.empty();
-  if (transition) {
-    for (const auto& [key, success] : ends_) {
-      transition->finish(key, success);
-    }
-    outcome.has_withheld = outcome.is_superseded && transition->withhold(changed_resources_);
+  if (!is_superseded()) {
+    return false;
   }
-  return outcome;
+  const cib::Relations& relations = *transition.plan().relations;
+  std::set<std::string> changed;
+  for (const std::string& resource : changed_resources_) {
+    changed.insert(relations.set_of(resource));
+  }
+  const std::vector<std::size_t> doubtful = transition.ready([&](const model::GraphAction& action) {
+    return action.task == Task::promote || action.task == Task::do_shutdown ||
+           (!is_probe(action) && changed.contains(relations.set_of(action.resource)));
+  });
+  for (const std::size_t index : doubtful) {
+    transition.withhold(index);
+  }
+  return !doubtful.empty();
 }
 
 }  // namespace mainstay::controller

@@ -3,6 +3,7 @@
 #include "core/controller/dc/designated_controller.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "core/base/format.h"
@@ -13,11 +14,12 @@
 #include "core/cib/node_names.h"
 #include "core/cib/node_state.h"
 #include "core/cib/query.h"
-#include "core/cib/unseen_nodes.h"
 #include "core/controller/context/timeouts.h"
+#include "core/controller/dc/plan_input.h"
 #include "core/controller/local/local_operations.h"
-#include "core/controller/remote/remote_policy.h"
+#include "core/controller/transition/dispatched.h"
 #include "core/model/node_activity.h"
+#include "core/planner/planner.h"
 
 namespace mainstay::controller {
 namespace {
@@ -26,9 +28,8 @@ constexpr std::size_t kNodeLimit = 64;    ///< actions in flight per node
 constexpr std::size_t kBatchLimit = 512;  ///< actions in flight in all
 
 constexpr Duration kSlowPlan{10'000};
-constexpr Duration kProbingTime{3'000};   ///< see continues_probes()
-constexpr Duration kRecheckDelay{1'000};  ///< see recheck_due()
-constexpr int kMaxWastedPlans = 2;        ///< see defers_messages()
+constexpr Duration kProbingTime{3'000};  ///< see continues_probes()
+constexpr int kMaxWastedPlans = 2;       ///< see defers_messages()
 
 std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
   const auto value = parse_number<std::size_t>(cib::cluster_option(cib, option)).value_or(0);
@@ -70,6 +71,9 @@ std::set<std::string_view> nodes_with_turns(const Attributes& attributes) {
 }  // namespace
 
 void DesignatedController::resign() {
+  if (!node_.is<InCluster>()) {
+    owed_.clear();
+  }
   if (!term_) {
     return;
   }
@@ -80,38 +84,32 @@ void DesignatedController::resign() {
   }
 }
 
-/// Only the DC has a transition that can become outdated.
+/// Only the DC has transitions that can become outdated.
 void DesignatedController::replan() {
   if (term_) {
     term_->outdated = true;
+    term_->transitions.abort();
     term_->used_attributes.reset();
   }
 }
 
-/// The actions in flight, and those that this DC has sent and that follow in the message order.
-/// Only their tasks are set.
-InFlight DesignatedController::dispatched_tasks() const {
-  InFlight all;
-  for (const auto& [key, action] : node_.in_flight()) {
-    all[key].task = action.task;
-  }
-  if (term_) {
-    for (const std::string& key : term_->undelivered) {
-      if (const model::GraphAction* action = wanted_action(key)) {
-        all[key].task = action->task;
-      }
-    }
-  }
-  return all;
-}
-
 FormerRelations::Snapshot DesignatedController::relations_before_change() const {
-  return FormerRelations::before_change(node_.cib(), dispatched_tasks());
+  return FormerRelations::before_change(node_.cib(), node_.in_flight());
 }
 
 void DesignatedController::relations_may_differ(const FormerRelations::Snapshot& before) {
   if (before) {
-    former_relations_.after_change(before, node_.cib(), dispatched_tasks());
+    former_relations_.after_change(before, node_.cib(), node_.in_flight());
+  }
+}
+
+void DesignatedController::take_owed(const OweNotifications& message) {
+  owed_.add(message.notifications);
+}
+
+void DesignatedController::hold_starts(bool holds) {
+  if (std::exchange(holds_starts_, holds) != holds) {
+    replan();
   }
 }
 
@@ -128,6 +126,7 @@ void DesignatedController::attribute_changed(const std::string& node, const std:
   if (!changes_node && !term_->used_attributes->contains(name)) {
     return;
   }
+  term_->transitions.abort();
   if (!changes_node && term_->pending) {
     term_->pending->plan.missed_attribute();
   } else {
@@ -142,15 +141,25 @@ void DesignatedController::give_up_delivered(std::uint32_t id) {
 }
 
 void DesignatedController::take_result(const OperationResult& result) {
-  if (term_ && !term_->pending) {
-    for (Replaced& earlier : term_->replaced) {
-      earlier.transition.finish(result);
-    }
+  if (!term_) {
+    return;
   }
-  if (term_ && term_->pending) {
-    term_->pending->plan.missed(result);
-  } else if (term_ && !(term_->transition && term_->transition->finish(result))) {
-    (has_found_active(result) ? term_->only_probes : term_->outdated) = true;
+  // The result of a notification is ignored, because failed instances are also notified.
+  const bool is_planned = result.action.task == Task::notify
+                              ? result.status != model::OperationStatus::cancelled
+                              : awaits(result.action.key) && is_expected(result);
+  finish(result.action.key, is_planned);
+  if (is_planned) {
+    return;
+  }
+  if (term_->pending) {
+    term_->pending->plan.missed_surprise(result);
+    term_->transitions.abort();
+  } else if (has_found_active(result)) {
+    term_->only_probes = true;
+  } else {
+    term_->outdated = true;
+    term_->transitions.abort();
   }
 }
 
@@ -171,41 +180,63 @@ bool DesignatedController::defers_messages() const {
          node_.now().steady < term_->pending->defers_until;
 }
 
-/// Installs a background plan that is complete. If it is outdated, lead() only sends its
-/// notifications of past actions. A node that is alone has a deadline for its stops, and does not
-/// wait.
-bool DesignatedController::awaits_plan(bool alone) {
+/// Installs a background plan that is complete. A node that is alone has a deadline for its stops,
+/// and does not wait.
+void DesignatedController::take_background_plan(bool alone) {
   Term& own = *term_;
   if (!own.pending || (!own.pending->is_computed && !alone)) {
-    return own.pending.has_value();
+    return;
   }
-  own.outdated = own.outdated || alone;
+  if (alone) {
+    replan();
+  }
   if (own.pending->is_computed) {
+    BackgroundPlan& computed = own.pending->plan;
     own.plan_time = node_.now().steady - own.pending->began;
-    BackgroundPlan::Outcome outcome = own.pending->plan.take();
-    own.superseded = outcome.is_superseded;
-    own.probes_until = node_.now().steady + (outcome.is_urgent ? Duration{0} : kProbingTime);
-    reasons_ = std::move(outcome.reasons);
-    install(std::move(outcome.transition));
-    const bool is_wasted =
-        own.outdated || outcome.has_withheld || (own.superseded && awaits_probes());
+    own.superseded = computed.is_superseded();
+    own.probes_until = node_.now().steady + (computed.is_urgent() ? Duration{0} : kProbingTime);
+    Transition* transition = install(computed.take(reasons_));
+    const bool has_withheld = transition != nullptr && computed.catch_up(*transition);
+    const bool is_wasted = own.outdated || has_withheld || (own.superseded && own.is_provisional);
     own.wasted_plans = is_wasted ? own.wasted_plans + 1 : 0;
+    record_owed();
   }
   own.pending.reset();
-  return false;
 }
 
-/// The action of the DC's plan that an operation in flight stands for.
-const model::GraphAction* DesignatedController::wanted_action(const std::string& key) const {
-  return term_ && term_->transition ? term_->transition->action_of(key) : nullptr;
+bool DesignatedController::awaits(const std::string& key) const {
+  return term_ &&
+         (term_->transitions.awaits(key) || (term_->pending && term_->pending->plan.awaits(key)));
 }
 
 void DesignatedController::finish(const std::string& key, bool success) {
-  if (term_ && term_->transition) {
-    term_->transition->finish(key, success);
-  } else if (term_ && term_->pending) {
+  if (!term_) {
+    return;
+  }
+  term_->transitions.finish(key, success);
+  if (term_->pending) {
     term_->pending->plan.missed_end(key, success);
   }
+  record_owed();
+}
+
+void DesignatedController::record_owed() {
+  OweNotifications message;
+  for (Transition& transition : term_->transitions) {
+    for (Transition::Dispatch& next : transition.take_owed()) {
+      message.notifications.push_back(
+          as_dispatched(*next.action, std::move(next.key), node_.replica().level()));
+    }
+  }
+  owed_.add(message.notifications);
+  if (!message.notifications.empty() && node_.supports(Feature::owed_notifications)) {
+    node_.send(std::move(message));
+  }
+}
+
+bool DesignatedController::delivered(const DispatchedAction& action) {
+  owed_.note_sent(action);
+  return delivered(action.key);
 }
 
 bool DesignatedController::delivered(const std::string& key) {
@@ -275,45 +306,47 @@ void DesignatedController::lead(const QuorumInfo& quorum_info,
     return;  // their place in the order is not known yet
   }
   watch_deadlines();
-  if (awaits_plan(alone)) {
-    report_if_slow(silent_hosts);
-    return;
-  }
-  review_ended_transition();
+  take_background_plan(alone);
+  review_ended_transitions();
   if (continues_probes()) {
     return;
   }
-  if (own.outdated) {
-    send_late_notifications();
-    if (!own.undelivered.empty()) {
-      return;
-    }
-    const TimePoint next = log_.pace.next(node_.now().steady);
-    if (next > node_.now().steady) {
-      node_.emit(ArmTimer{plan_timer, next});
-      return;
-    }
-    if (correct_names()) {
-      return;
-    }
-    plan(alone);
-  }
-  if (own.pending) {
-    return;
-  }
-  const bool is_provisional = awaits_probes();
-  if (own.transition && !is_provisional && !std::exchange(own.logged, true)) {
+  const bool is_planned = (own.superseded && !own.outdated) || plan_if_due(alone);
+  if (is_planned && !own.is_provisional) {
     note_decisions();
   }
-  const auto unheld = holds_starts_ ? Transition::Only::no_starts : Transition::Only::everything;
-  dispatch(is_provisional ? Transition::Only::harmless : unheld);
+  dispatch(Transition::Only::everything);
+  if (own.pending) {
+    report_if_slow(silent_hosts);
+  }
+  if (!is_planned) {
+    return;
+  }
   if (own.superseded) {
     own.only_probes = true;
     node_.arm(plan_timer, Duration{0});
-  } else if (own.transition && !alone && !is_provisional && node_.supports(Feature::outages)) {
+  } else if (!alone && !own.is_provisional && node_.supports(Feature::outages)) {
     review_setbacks();
   }
   report(silent_hosts);
+}
+
+/// Returns whether the newest plan is complete and up to date.
+bool DesignatedController::plan_if_due(bool alone) {
+  Term& own = *term_;
+  const Transition* newest = own.transitions.newest();
+  if (!own.pending &&
+      (own.outdated || own.needs_plan || (newest != nullptr && newest->needs_next_plan()))) {
+    if (const TimePoint next = log_.pace.next(node_.now().steady); next > node_.now().steady) {
+      node_.emit(ArmTimer{plan_timer, next});
+      return false;
+    }
+    if (correct_names()) {
+      return false;
+    }
+    plan(alone);
+  }
+  return !own.pending;
 }
 
 void DesignatedController::review_setbacks() {
@@ -322,23 +355,34 @@ void DesignatedController::review_setbacks() {
     if (inline_limit_ && cib::has_more_elements(node_.cib(), *inline_limit_)) {
       return std::nullopt;
     }
-    cib::Document copy = document_for_plan(false).value_or(node_.cib());
+    cib::Document copy = document_for_plan(node_, false).value_or(node_.cib());
     assume(copy);
-    return planner_(copy, node_.now().local()).value_or({});
+    return schedule_(copy, node_.now().local()).value_or({});
   };
-  term_->setbacks.run(node_, *term_->transition, forecast);
+  if (term_->transitions.newest() != nullptr && term_->undelivered.empty()) {
+    term_->setbacks.run(node_, term_->transitions, forecast);
+  }
+}
+
+bool DesignatedController::has_work() const {
+  return !node_.in_flight().empty() || !owed_.all().empty() || !term_->transitions.ended();
 }
 
 /// The scheduler runs once more on the results. For some histories it plans the same actions every
 /// time, which Pacemaker repeats only at its next event.
-void DesignatedController::review_ended_transition() {
+void DesignatedController::review_ended_transitions() {
   Term& own = *term_;
-  if (own.outdated || !own.transition || !own.transition->ended() || !own.transition->moved() ||
-      !node_.in_flight().empty()) {
+  const Transition* newest = own.transitions.newest();
+  if (own.outdated || !own.needs_review || newest == nullptr || has_work()) {
+    return;
+  }
+  own.needs_review = false;
+  if (!newest->plan().busy_sets.empty()) {
+    own.needs_plan = true;
     return;
   }
   std::string actions;
-  for (const model::GraphAction& action : own.transition->graph().actions) {
+  for (const model::GraphAction& action : newest->graph().actions) {
     actions += describe(action);
   }
   const Review review{.plan = log_.plans, .actions = fingerprint(actions)};
@@ -346,7 +390,7 @@ void DesignatedController::review_ended_transition() {
       own.review && own.review->plan + 1 == review.plan && own.review->actions == review.actions;
   if (!is_repeated) {
     own.review = review;
-    own.outdated = true;
+    own.needs_plan = true;
   }
 }
 
@@ -361,14 +405,6 @@ void DesignatedController::report_if_slow(const std::vector<std::string>& silent
   report(silent_hosts);
 }
 
-/// The next transition will not have the notifications of actions that have ended.
-void DesignatedController::send_late_notifications() {
-  dispatch(Transition::Only::late_news);
-  for (Replaced& earlier : term_->replaced) {
-    dispatch(earlier.transition, earlier.number, Transition::Only::late_news);
-  }
-}
-
 /// After a restart, thousands of probes may find active resources, and only a few fit in flight. A
 /// large plan for each group of them would take minutes.
 bool DesignatedController::continues_probes() {
@@ -376,9 +412,12 @@ bool DesignatedController::continues_probes() {
   if (!own.only_probes || own.outdated) {
     return false;
   }
-  if (node_.now().steady >= own.probes_until || !own.transition ||
-      !own.transition->has_ready_probe()) {
+  const auto probes = [](const auto& entry) { return is_probe(entry.second); };
+  if (node_.now().steady >= own.probes_until ||
+      (std::ranges::none_of(own.transitions, &Transition::has_ready_probe) &&
+       std::ranges::none_of(node_.in_flight(), probes))) {
     own.outdated = true;
+    own.transitions.abort();
     return false;
   }
   dispatch(Transition::Only::probes);
@@ -386,50 +425,11 @@ bool DesignatedController::continues_probes() {
   return true;
 }
 
-/// Until a restarted member is probed, the plan treats its resources as stopped and may move others
-/// for that reason. A superseded plan may have missed the results of the probes.
-bool DesignatedController::awaits_probes() {
-  bool awaits = false;
-  for (const auto& [id, member] : node_.nodes().members()) {
-    if (!term_->transition || !node_.nodes().has_restarted(id) ||
-        term_->probed[id] == member.session) {
-      continue;
-    }
-    if (term_->superseded || term_->transition->is_probing(member.name)) {
-      awaits = true;
-    } else {
-      term_->probed[id] = member.session;
-    }
-  }
-  const auto is_probing = [this](const std::string& name) {
-    const RemoteNode* remote = node_.remotes().find(name);
-    return remote != nullptr && remote->is<remote_state::Connected>() && term_->transition &&
-           (term_->superseded || term_->transition->is_probing(name));
-  };
-  std::set<std::string>& remotes = term_->unprobed_remotes;
-  remotes.erase(remotes.begin(), std::ranges::find_if(remotes, is_probing));
-  return awaits || !remotes.empty();
-}
-
 void DesignatedController::await_probes(const std::string& remote) {
   replan();
   if (term_) {
     term_->unprobed_remotes.insert(remote);
   }
-}
-
-/// Another partition may use these nodes. This one treats them like a node without its daemon.
-std::set<std::string> DesignatedController::remotes_out_of_reach(bool alone) const {
-  const Replica& replica = node_.replica();
-  std::set<std::string> names;
-  if (!replica.remotes().all().empty() && (alone || !controls_remotes(replica, node_.view()))) {
-    for (const auto& [name, remote] : replica.remotes().all()) {
-      if (!may_use(replica, remote, false)) {
-        names.insert(name);
-      }
-    }
-  }
-  return names;
 }
 
 void DesignatedController::watch_dampening() {
@@ -455,84 +455,39 @@ void DesignatedController::watch_dampening() {
   }
 }
 
-/// A copy of the CIB with what the scheduler cannot read from it; none if the CIB will do.
-std::optional<cib::Document> DesignatedController::document_for_plan(bool alone) const {
-  std::optional<cib::Document> copy;
-  if (alone) {
-    copy.emplace(node_.cib()).set_attribute("leaving-alone", "1");
-    cib::forget_other_nodes(*copy, node_.self().name);
-  } else if (node_.view().quorate && !node_.nodes().quorum_info().quorate) {
-    copy.emplace(node_.cib()).set_attribute("quorum-awaited", "1");
-    // No connection can start yet, so a move to such a node would only stop the resource.
-    for (const auto& [name, definition] : node_.remotes().definitions()) {
-      const RemoteNode* remote = node_.remotes().find(name);
-      if (definition.kind != cib::RemoteDefinition::Kind::bundle && !definition.is_cloned &&
-          (remote == nullptr || remote->owner.empty())) {
-        cib::set_transient_attribute(*copy, name, "maintenance", "true");
-      }
+planner::Situation DesignatedController::situation(bool alone) {
+  Term& own = *term_;
+  planner::Situation known{
+      .unfinished = own.transitions.hand_over(node_.in_flight(), owed_, former_relations_),
+      .without_executor = nodes_without_executor(node_, alone),
+      .restarted = own.unprobed_remotes,
+      .unseen_hosts = unseen_hosts(node_),
+      .has_uncertain_remotes = holds_starts_,
+      .fencings = fencer_.state_for_plan(),
+      .migrations = migrations_};
+  for (const auto& [id, member] : node_.nodes().members()) {
+    if (node_.nodes().has_restarted(id) && own.probed[id] != member.session) {
+      known.restarted.insert(member.name);
     }
   }
-  const auto adjusted = [&]() -> cib::Document& {
-    return copy ? *copy : copy.emplace(node_.cib());
-  };
-  for (const std::string& name : remotes_out_of_reach(alone)) {
-    cib::set_transient_attribute(adjusted(), name, "maintenance", "true");
-  }
-  for (const auto& [name, remote] : node_.remotes().all()) {
-    if (remote.life.empty() && !remote.is_clean()) {
-      cib::mark_remote_unseen(adjusted(), name);
-    }
-  }
-  // An attribute creates the node_state of a node that was never connected.
-  for (const std::string& name : cib::nodes_with_only_attributes(copy ? *copy : node_.cib())) {
-    if (node_.remotes().is_remote(name)) {
-      cib::mark_remote_unseen(adjusted(), name);
-    }
-  }
-  if (!node_.supports(Feature::remote_nodes) && !node_.remotes().definitions().empty()) {
-    adjusted().set_attribute(kRemotesUnsupported, "1");
-  }
-  return copy;
-}
-
-/// The actions on these nodes are reported as blocked. The scheduler also plans actions on a lost
-/// guest whose container is unmanaged, and they would be dropped again until its state changes.
-std::set<std::string> DesignatedController::nodes_without_executor(bool alone) {
-  const Replica& replica = node_.replica();
-  std::set<std::string> names = remotes_out_of_reach(alone);
-  for (const auto& [id, member] : replica.nodes().lost()) {
-    names.insert(member.name);
-  }
-  for (const std::string& name : cib::absent_nodes(node_.cib())) {
-    if (replica.remotes().is_unmanaged(name)) {
-      names.insert(name);
-    }
-  }
-  for (const auto& [name, remote] : replica.remotes().all()) {
-    if (!may_use(replica, remote, true) && replica.remotes().is_unmanaged(name)) {
-      names.insert(name);  // The host of this guest has left in maintenance.
-    }
-  }
-  std::erase_if(term_->dropped_in, [&](const auto& entry) {
-    const RemoteNode* remote = replica.remotes().find(entry.first);
+  // The replica would drop the actions for these nodes again, until their state changes.
+  std::erase_if(own.dropped_in, [this](const auto& entry) {
+    const RemoteNode* remote = node_.remotes().find(entry.first);
     return remote == nullptr || remote->round != entry.second;
   });
-  for (const auto& [name, round] : term_->dropped_in) {
-    names.insert(name);
+  for (const auto& [name, round] : own.dropped_in) {
+    known.without_executor.insert(name);
+    if (node_.remotes().find(name)->is<remote_state::Lost>()) {
+      known.lost_guests.insert(name);
+    }
   }
-  return names;
+  return known;
 }
 
 void DesignatedController::plan(bool alone) {
-  term_->outdated = term_->superseded = term_->only_probes = false;
-  term_->probes_until = {};
-  if (term_->transition && term_->transition->ended() && !term_->transition->is_continued()) {
-    term_->announcements = {};  // Their actions were blocked, and may run much later.
-  }
-  if (term_->transition && term_->transition->owes_notifications()) {
-    term_->replaced.push_back({std::move(*term_->transition), log_.plans});
-  }
-  term_->transition.reset();  // the next one takes its memory
+  Term& own = *term_;
+  own.outdated = own.needs_plan = own.superseded = own.only_probes = false;
+  own.probes_until = {};
   log_.pace.planned(node_.now().steady);
   const bool exhausted = log_.pace.exhausted();
   if (exhausted && !log_.hurry) {
@@ -541,105 +496,82 @@ void DesignatedController::plan(bool alone) {
                "failing repeatedly: see 'mainstay status --full'");
   }
   log_.hurry = exhausted;
-  const std::set<std::string> lost = nodes_without_executor(alone);
-  std::optional<cib::Document> adjusted = document_for_plan(alone);
-  const InFlight& in_flight = node_.in_flight();
-  auto compute = [planner = planner_, explain = explain_, in_flight, lost,
-                  former = former_relations_, migrations = migrations_,
-                  fencings = fencer_.state_for_plan(),
-                  now = node_.now().local()](const cib::Document& document, Reasons& reasons) {
-    return make_plan(explain != nullptr ? real_planner(explain, &reasons) : planner, document,
-                     in_flight, lost, fencings, now, former, migrations);
+  planner::Situation known = situation(alone);
+  std::set<std::string> awaited;
+  for (const planner::Unfinished& each : known.unfinished) {
+    awaited.insert(each.key);
+  }
+  for (const auto& [target, running] : known.fencings.running) {
+    awaited.insert(running.id);
+  }
+  own.needs_review = !awaited.empty();
+  std::optional<cib::Document> adjusted = document_for_plan(node_, alone);
+  auto compute = [schedule = schedule_, explain = explain_, known = std::move(known),
+                  now = node_.now().local()](const cib::Document& document,
+                                             Reasons& reasons) -> Result<planner::Plan> {
+    auto graph = (explain != nullptr ? real_scheduler(explain, &reasons) : schedule)(document, now);
+    if (!graph) {
+      return graph.error();
+    }
+    return planner::make_plan(std::move(*graph), document, known,
+                              [&](const cib::Document& other) { return schedule(other, now); });
   };
   if (alone || !inline_limit_ || !cib::has_more_elements(node_.cib(), *inline_limit_)) {
-    term_->wasted_plans = 0;
+    own.wasted_plans = 0;
     install(compute(adjusted ? *adjusted : node_.cib(), reasons_));
     return;
   }
   BackgroundPlan background(
       std::bind_front(std::move(compute),
                       adjusted ? std::move(*adjusted) : cib::resting_copy(node_.cib())),
-      in_flight);
+      std::move(awaited));
   node_.emit(ComputePlan{++log_.background_plans, background.job()});
-  term_->pending = PendingPlan{std::move(background), node_.now().steady,
-                               node_.now().steady + std::max(kSlowPlan, 2 * term_->plan_time)};
+  own.pending = PendingPlan{std::move(background), node_.now().steady,
+                            node_.now().steady + std::max(kSlowPlan, 2 * own.plan_time)};
   node_.arm(plan_timer, kSlowPlan);
 }
 
-void DesignatedController::install(Result<Transition> made) {
+/// Null if the scheduler has failed.
+Transition* DesignatedController::install(Result<planner::Plan> made) {
+  Term& own = *term_;
   if (!made) {
     if (log_.error != made.error().context) {
       log_.error = made.error().context;
       node_.note(LogLevel::error, "scheduler_failed", "the scheduler cannot compute a transition",
                  {{"reason", log_.error}});
     }
-    return;
+    return nullptr;
   }
   log_.error.clear();
-  term_->transition = std::move(*made);
-  hold_for_unseen_hosts();
-  hold_dropped_connections();
-  term_->announcements.skip_repeated(*term_->transition);
-  for (Replaced& earlier : term_->replaced) {
-    earlier.transition.keep_only(term_->transition->unwanted());
+  Transition& transition = own.transitions.add({std::move(*made), ++log_.plans, uuid_});
+  if (own.outdated) {
+    transition.abort();
+    return &transition;
   }
-  std::erase_if(term_->replaced,
-                [](const Replaced& earlier) { return !earlier.transition.owes_notifications(); });
-  ++log_.plans;
-  term_->logged = false;
-  term_->setbacks.restart();
-  arm_recheck();
+  note_probed(transition.plan().probing);
+  own.announcements.skip_repeated(transition);
+  own.logged = false;
+  own.setbacks.restart();
+  arm_recheck(transition.graph().recheck_at);
+  return &transition;
 }
 
-/// A corosync member whose daemon has not joined may run anything. Usually, its probes hold up the
-/// starts and promotions. But options can omit them, and the graph lacks those of a pending node.
-void DesignatedController::hold_for_unseen_hosts() {
-  const Replica& replica = node_.replica();
-  term_->unseen_host.clear();
-  for (const model::Node& host : replica.nodes().quorum_info().hosts) {
-    const auto lost = replica.nodes().lost().find(host.id);
-    const bool is_lost = lost != replica.nodes().lost().end();
-    if (replica.nodes().members().contains(host.id) || replica.nodes().down().contains(host.id) ||
-        (is_lost && !lost->second.session.empty()) || !cib::fences_at_startup(node_.cib())) {
-      continue;
-    }
-    const bool may_hide = cib::may_hide_resources(node_.cib());
-    const auto is_held = [&](const model::GraphAction& action) {
-      return (action.task == "promote" && (may_hide || !is_lost)) ||
-             (action.task == "start" && may_hide && action.agent.standard != "stonith" &&
-              !is_of_connection(action));
-    };
-    if (term_->transition->hold(is_held)) {
-      term_->unseen_host = node_.name_of(host.id);
+/// The other nodes have been probed since their restart.
+void DesignatedController::note_probed(const std::set<std::string>& probing) {
+  Term& own = *term_;
+  own.is_provisional = !probing.empty();
+  std::erase_if(own.unprobed_remotes,
+                [&](const std::string& name) { return !probing.contains(name); });
+  for (const auto& [id, member] : node_.nodes().members()) {
+    if (!probing.contains(member.name)) {
+      own.probed[id] = member.session;
     }
   }
 }
 
-/// The scheduler starts the connection of a lost guest if it may not restart the container. The
-/// replica would drop that start again until the guest's state changes.
-void DesignatedController::hold_dropped_connections() {
-  if (term_->dropped_in.empty()) {
-    return;
-  }
-  std::string guest;
-  const auto connects_lost_guest = [&](const model::GraphAction& action) {
-    const RemoteNode* remote = node_.remotes().find(action.resource);
-    const bool is_meant = starts_connection(action) &&
-                          term_->dropped_in.contains(action.resource) && remote != nullptr &&
-                          remote->is<remote_state::Lost>();
-    guest = is_meant ? action.resource : guest;
-    return is_meant;
-  };
-  if (term_->transition->hold(connects_lost_guest)) {
-    term_->transition->report_blocked(formatted(
-        "guest node {} is lost, and stays offline until its container can be restarted", guest));
-  }
-}
-
-void DesignatedController::arm_recheck() {
+void DesignatedController::arm_recheck(std::optional<WallTime> due) {
   const Duration interval = cib::cluster_duration(node_.cib(), "cluster-recheck-interval");
   const bool polled = interval > Duration{0};  // as in Pacemaker, zero switches the polling off
-  const std::optional<WallTime> due = term_->transition->graph().recheck_at;
   if (due) {
     const auto until =
         std::max(Duration{1}, std::chrono::duration_cast<Duration>(*due - node_.now().wall));
@@ -651,16 +583,12 @@ void DesignatedController::arm_recheck() {
   }
 }
 
-/// A failure that expires would cancel its own recovery, possibly each time that it recurs.
+/// As in Pacemaker, this interrupts no transition. A failure that expires would otherwise cancel
+/// its own recovery.
 void DesignatedController::recheck_due() {
-  const auto recovers = [](const model::Decision& decision) {
-    return decision.verb == model::Decision::Verb::recover && !decision.blocked;
-  };
-  if (term_ && term_->transition && !term_->transition->ended() &&
-      std::ranges::any_of(term_->transition->graph().decisions, recovers)) {
-    node_.arm(recheck, kRecheckDelay);
-  } else {
-    replan();
+  if (term_) {
+    term_->transitions.mark_partial();
+    term_->needs_plan = true;
   }
 }
 
@@ -669,12 +597,22 @@ std::string DesignatedController::reason_for(const std::string& resource) const 
   return found == reasons_.end() ? "" : found->second;
 }
 
+/// The decisions for a busy set are not carried out.
 void DesignatedController::note_decisions() {
-  const model::TransitionGraph& graph = term_->transition->graph();
+  const Transition* newest = term_->transitions.newest();
+  if (newest == nullptr || std::exchange(term_->logged, true)) {
+    return;
+  }
+  const planner::Plan& plan = newest->plan();
+  const auto is_left_out = [&](const model::Decision& decision) {
+    return !decision.is_about_node() && !plan.ignores_sets && !plan.busy_sets.empty() &&
+           plan.busy_sets.contains(plan.relations->set_of(decision.subject));
+  };
   std::set<model::Decision> decisions;
-  for (const model::Decision& decision : graph.decisions) {
-    decisions.insert(decision);
-    if (!log_.decisions.contains(decision)) {
+  std::ranges::copy_if(log_.decisions, std::inserter(decisions, decisions.end()), is_left_out);
+  for (const model::Decision& decision : plan.graph.decisions) {
+    if (!is_left_out(decision) && decisions.insert(decision).second &&
+        !log_.decisions.contains(decision)) {
       node_.note(LogLevel::notice, "planned", "planned",
                  {{"action", verb_text(decision.verb)},
                   {"resource", decision.subject},
@@ -685,72 +623,106 @@ void DesignatedController::note_decisions() {
     }
   }
   log_.decisions = std::move(decisions);
-  for (const std::string& warning : graph.warnings) {
-    const std::vector<std::string>& known = log_.warnings;
-    if (std::find(known.begin(), known.end(), warning) == known.end()) {
+  note_warnings(plan);
+}
+
+void DesignatedController::note_warnings(const planner::Plan& plan) {
+  std::vector<std::string> warnings = plan.graph.warnings;
+  // The history of a resource with an action in flight can seem faulty.
+  std::erase_if(warnings, [this](const std::string& warning) {
+    return std::ranges::count(log_.warnings, warning) == 0 &&
+           std::ranges::any_of(node_.in_flight(), [&](const auto& entry) {
+             return changes_state(entry.second.task) &&
+                    warning.find(without_number(entry.second.resource)) != std::string::npos;
+           });
+  });
+  for (const std::string& warning : warnings) {
+    if (std::ranges::count(log_.warnings, warning) == 0) {
       node_.note(LogLevel::warning, "scheduler_warning", warning);
     }
   }
-  log_.warnings = graph.warnings;
+  log_.warnings = std::move(warnings);
+  for (const std::string& sentence : plan.omitted_waits) {
+    node_.note(LogLevel::info, "wait_omitted", sentence);
+  }
 }
 
 void DesignatedController::dispatch(Transition::Only only) {
-  if (term_->transition) {
-    dispatch(*term_->transition, log_.plans, only);
-  }
-}
-
-void DesignatedController::dispatch(Transition& transition, std::uint64_t number,
-                                    Transition::Only only) {
-  if (!transition.has_ready()) {
+  Term& own = *term_;
+  std::vector<DispatchedAction> due = owed_.due(
+      node_.in_flight(), [&](const std::string& key) { return own.transitions.will_send(key); });
+  if (due.empty() && std::ranges::none_of(own.transitions, &Transition::has_ready)) {
     return;
   }
-  const ActionBudget budget = budget_of(node_);
-  const auto name = [&](const model::GraphAction& action) {
-    return std::to_string(action.id) + ":" + std::to_string(number) + ":" +
-           std::to_string(action.expected_rc) + ":" + uuid_;
-  };
+  ActionBudget budget = budget_of(node_);
   RunActions run;
-  for (const Transition::Dispatch& next : transition.take_ready(budget, name, only)) {
-    const model::GraphAction& action = *next.action;
-    term_->undelivered.insert(next.key);
-    term_->announcements.note(action);
-    if (action.kind == model::ActionKind::fence) {
-      fencer_.request(next.key, action);
-      continue;
+  for (DispatchedAction& notification : due) {
+    if (budget.on(notification.node)) {
+      budget.take(notification.node);
+      own.undelivered.insert(notification.key);
+      run.actions.push_back(std::move(notification));
     }
-    if (is_withdrawal(action.task) && !reasons_.empty()) {
-      run.reasons[next.key] = printable(reason_for(action.resource + " " + action.node));
-    }
-    run.actions.push_back({.key = next.key,
-                           .node = action.node,
-                           .resource = action.resource,
-                           .task = action.task,
-                           .agent = action.agent,
-                           .interval = action.interval,
-                           .timeout = action.timeout,
-                           .on_fail = action.on_fail,
-                           .parameters = action.parameters,
-                           .own_parameters = node_.supports(Feature::full_history)
-                                                 ? std::optional(action.own_parameters)
-                                                 : std::nullopt,
-                           .meta = action.meta});
-    if (is_withdrawal(action.task) && node_.supports(Feature::announced_stops)) {
-      if (const std::vector<std::string> later = transition.later_stops(action); !later.empty()) {
-        run.actions.back().meta[kLaterStops] = join(later, " ");
-      }
+  }
+  for (Transition& transition : own.transitions) {
+    for (Transition::Dispatch& next : transition.take_ready(budget, only)) {
+      add_action(transition, std::move(next), run);
     }
   }
   if (!run.actions.empty()) {
     node_.send(std::move(run));
   }
+  record_owed();
+}
+
+void DesignatedController::add_action(const Transition& transition, Transition::Dispatch next,
+                                      RunActions& run) {
+  const model::GraphAction& action = *next.action;
+  Term& own = *term_;
+  own.undelivered.insert(next.key);
+  own.announcements.note(action);
+  // Every graph has the announcement of an action that cannot run, the cancellation of a failed
+  // monitor in maintenance, and the deletion of the history of a surplus instance that cannot stop.
+  // Planning again because of them would never end.
+  own.needs_review =
+      own.needs_review || (action.task != Task::notify && action.task != Task::cancel &&
+                           action.task != Task::lrm_delete);
+  if (action.kind == model::ActionKind::fence) {
+    fencer_.request(next.key, action);
+    return;
+  }
+  if (changes_state(action.task) && !is_of_connection(action)) {
+    note_decisions();  // A provisional plan has proved right.
+  }
+  if (is_withdrawal(action.task) && !reasons_.empty()) {
+    run.reasons[next.key] = printable(reason_for(action.resource + " " + action.node));
+  }
+  run.actions.push_back(as_dispatched(action, std::move(next.key), node_.replica().level()));
+  if (is_withdrawal(action.task) && node_.supports(Feature::announced_stops)) {
+    if (const std::vector<std::string> later = transition.later_stops(action); !later.empty()) {
+      run.actions.back().meta[kLaterStops] = join(later, " ");
+    }
+  }
+}
+
+void DesignatedController::check(Invariants& invariants) const {
+  if (!term_) {
+    return;
+  }
+  term_->transitions.check(invariants, node_.in_flight());
+  invariants.require(!term_->outdated || term_->transitions.ended(),
+                     "no transition continues after an event that it does not include");
+  invariants.require(!term_->pending || term_->transitions.newest() == nullptr,
+                     "one plan is computed at a time");
 }
 
 void DesignatedController::report(const std::vector<std::string>& silent_hosts) {
   Term& own = *term_;
   PlanReport report;
-  if (own.transition) {
-    report.blocked = own.transition->blocked();
+  if (const Transition* newest = own.transitions.newest()) {
+    report.blocked = newest->plan().blocked;
+    if (node_.supports(Feature::named_waits)) {
+      report.waiting = newest->waits();
+    }
   } else if (own.pending) {
     report.blocked = {
         "the scheduler is still computing a transition. No new action starts until it is complete"};
@@ -770,15 +742,6 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
                    std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
                    " s (lost-daemon-timeout)"));
   }
-  if (holds_starts_ && own.transition && own.transition->has_ready()) {
-    report.blocked.emplace_back(
-        "no resource starts until the remote nodes of a lost cluster node are connected or fenced");
-  }
-  if (own.transition && !own.unseen_host.empty()) {
-    report.blocked.push_back(own.unseen_host +
-                             " may have active resources, so starts and promotions wait until its "
-                             "mainstayd joins or it is fenced");
-  }
   for (const std::string& host : silent_hosts) {
     report.blocked.push_back(
         host +
@@ -788,8 +751,11 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
         " s (lost-daemon-timeout), active resources keep running and no others are started");
   }
   report.idle = !own.outdated && !own.only_probes && !own.pending && own.undelivered.empty() &&
-                node_.in_flight().empty() && node_.fencings().running().empty() &&
-                (!own.transition || own.transition->ended());
+                node_.fencings().running().empty() && !has_work();
+  if (report.idle) {
+    own.announcements = {};  // Their actions were blocked, and may run much later.
+    report.waiting.clear();
+  }
   report.position = report.idle ? node_.replica().position() : 0;
   if (!own.sent_report || !(*own.sent_report == report)) {
     own.sent_report = report;

@@ -18,8 +18,8 @@
 #include "core/controller/dc/pace.h"
 #include "core/controller/dc/setback_review.h"
 #include "core/controller/fencing/fencing_coordinator.h"
-#include "core/controller/transition/plan.h"
-#include "core/controller/transition/transition.h"
+#include "core/controller/transition/scheduler.h"
+#include "core/controller/transition/transitions.h"
 #include "core/scheduler/used_attributes.h"
 
 namespace mainstay::controller {
@@ -28,11 +28,11 @@ class DesignatedController {
  public:
   /// `node`, `fencer` and `migrations` outlive it. `uuid` ends the transition keys of this process.
   DesignatedController(Context& node, FencingCoordinator& fencer, const Migrations& migrations,
-                       Planner planner, std::string uuid)
+                       Scheduler schedule, std::string uuid)
       : node_(node),
         fencer_(fencer),
         migrations_(migrations),
-        planner_(std::move(planner)),
+        schedule_(std::move(schedule)),
         uuid_(std::move(uuid)) {}
 
   void explain_with(Explainer explain) { explain_ = explain; }
@@ -52,7 +52,7 @@ class DesignatedController {
   void resign();
   bool is_leading() const { return term_.has_value(); }
 
-  /// The current plan is out of date.
+  /// The transitions are out of date. They start no further action.
   void replan();
   /// Every member calls these before and after a change of the configuration.
   FormerRelations::Snapshot relations_before_change() const;
@@ -62,10 +62,13 @@ class DesignatedController {
   /// Advances the plan, or causes a new one if the result is not expected.
   void take_result(const OperationResult& result);
   void take_check(const OperationResult& result);
-  /// The action of the current plan that an operation in flight stands for; null if there is none.
-  const model::GraphAction* wanted_action(const std::string& key) const;
+  /// For a message of another member.
+  void take_owed(const OweNotifications& message);
+  /// Whether a plan expects the end of that action or fencing operation.
+  bool awaits(const std::string& key) const;
   void finish(const std::string& key, bool success);
   /// A dispatched action has its place in the order. False: this DC did not wait for it.
+  bool delivered(const DispatchedAction& action);
   bool delivered(const std::string& key);
   /// The replica has not accepted a dispatched action.
   void action_dropped(const DispatchedAction& action);
@@ -77,11 +80,13 @@ class DesignatedController {
   /// The history of that remote node was erased. Nothing starts or stops until it is probed.
   void await_probes(const std::string& remote);
   /// See RemoteDeadlines::is_any_uncertain().
-  void hold_starts(bool holds) { holds_starts_ = holds; }
+  void hold_starts(bool holds);
   /// For Timer::recheck.
   void recheck_due();
   /// For Timer::deadline.
   void give_up_overdue();
+
+  void check(Invariants& invariants) const;
 
  private:
   struct DampeningTimer {
@@ -94,12 +99,6 @@ class DesignatedController {
     TimePoint defers_until;  ///< see defers_messages()
     bool is_computed = false;
   };
-  /// An earlier transition that must still announce the end of its actions in flight, because the
-  /// current one does not have them.
-  struct Replaced {
-    Transition transition;
-    std::uint64_t number = 0;
-  };
   /// A transition after which the scheduler has run once more.
   struct Review {
     std::uint64_t plan = 0;
@@ -107,12 +106,14 @@ class DesignatedController {
   };
   /// Exists only while this node is the DC.
   struct Term {
-    bool outdated = true;  ///< something happened that the plan does not include
-    std::optional<Transition> transition;
-    std::vector<Replaced> replaced;
+    bool outdated = true;       ///< something happened that the plan does not include
+    bool needs_plan = false;    ///< for the idle sets; the transitions of the others continue
+    bool needs_review = false;  ///< see review_ended_transitions()
+    Transitions transitions;
     std::optional<Review> review;
-    std::optional<PendingPlan> pending;  ///< There is no transition meanwhile.
-    bool superseded = false;             ///< see BackgroundPlan::Outcome
+    std::optional<PendingPlan> pending;
+    bool superseded = false;      ///< see BackgroundPlan
+    bool is_provisional = false;  ///< the newest plan waits for the probes of a restarted node
     /// Until then, the transition finishes its probes although some have found active resources.
     TimePoint probes_until;
     bool only_probes = false;  ///< it does so now
@@ -132,7 +133,6 @@ class DesignatedController {
     /// By remote node: the round in which it last had no connection for an action.
     std::map<std::string, std::uint64_t> dropped_in;
     Announcements announcements;
-    std::string unseen_host;  ///< for which the transition holds actions
     std::map<std::string, DampeningTimer> dampening;
     SetbackReview setbacks;
   };
@@ -149,35 +149,33 @@ class DesignatedController {
   };
 
   bool correct_names();
-  std::set<std::string> remotes_out_of_reach(bool alone) const;
-  std::optional<cib::Document> document_for_plan(bool alone) const;
-  std::set<std::string> nodes_without_executor(bool alone);
-  InFlight dispatched_tasks() const;
-  void review_ended_transition();
+  bool has_work() const;
+  void review_ended_transitions();
   void review_setbacks();
+  planner::Situation situation(bool alone);
+  bool plan_if_due(bool alone);
   void plan(bool alone);
-  void install(Result<Transition> made);
-  bool awaits_plan(bool alone);
-  bool awaits_probes();
+  Transition* install(Result<planner::Plan> made);
+  void take_background_plan(bool alone);
+  void note_probed(const std::set<std::string>& probing);
   bool continues_probes();
   void dispatch(Transition::Only only);
-  void dispatch(Transition& transition, std::uint64_t number, Transition::Only only);
-  void send_late_notifications();
-  void hold_for_unseen_hosts();
-  void hold_dropped_connections();
+  void add_action(const Transition& transition, Transition::Dispatch next, RunActions& run);
+  void record_owed();
   void report_if_slow(const std::vector<std::string>& silent_hosts);
   void watch_lost();
   void watch_deadlines();
   void watch_dampening();
   void report(const std::vector<std::string>& silent_hosts);
   void note_decisions();
+  void note_warnings(const planner::Plan& plan);
   std::string reason_for(const std::string& resource) const;
-  void arm_recheck();
+  void arm_recheck(std::optional<WallTime> due);
 
   Context& node_;
   FencingCoordinator& fencer_;
   const Migrations& migrations_;
-  Planner planner_;
+  Scheduler schedule_;
   Explainer explain_ = nullptr;
   std::optional<std::size_t> inline_limit_;
   Reasons reasons_;  ///< of the last plan
@@ -185,6 +183,7 @@ class DesignatedController {
   std::optional<Term> term_;
   PlanLog log_;
   FormerRelations former_relations_;
+  OwedNotifications owed_;
   bool holds_starts_ = false;
 };
 

@@ -38,10 +38,10 @@ std::optional<Duration> cost_of_move(const cib::Document& cib, const model::Tran
     if (action.kind != model::ActionKind::resource || !action.runnable) {
       continue;
     }
-    if (action.task == "stop") {
+    if (action.task == Task::stop) {
       ++losses[action.resource];
       cost += cib::start_duration(cib, action.node, action.resource);
-    } else if (action.task == "start" || action.task == "migrate_from") {
+    } else if (action.task == Task::start || action.task == Task::migrate_from) {
       --losses[action.resource];
       arrives |= action.resource == resource && targets.contains(action.node);
     }
@@ -118,7 +118,7 @@ std::optional<TimePoint> Outages::check(Context& node, const model::Setback& set
   action.key = formatted("{}:0:0:node-check", ++count_);
   action.node = site.node;
   action.resource = setback.resource;
-  action.task = model::kNodeCheckTask;
+  action.task = Task::validate_all;
   action.agent = setback.agent;
   action.timeout = kCheckTimeout;
   action.parameters = site.parameters;

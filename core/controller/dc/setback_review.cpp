@@ -12,15 +12,22 @@ constexpr Duration kWhileBusy{250};
 /// The results of many checks share one review.
 constexpr Duration kAfterCheck{10};
 
-std::set<std::string> busy_resources(const Context& node, const Transition& transition) {
+std::set<std::string> busy_resources(const Context& node, const Transitions& transitions) {
   std::set<std::string> names;
   for (const auto& [key, action] : node.in_flight()) {
     names.insert(action.resource);
   }
-  const auto can_run = [&](const auto& action) { return transition.can_ever_start(action); };
-  for (const std::size_t index :
-       transition.ended() ? std::vector<std::size_t>() : transition.select(can_run)) {
-    names.insert(transition.graph().actions[index].resource);
+  for (const Transition& transition : transitions) {
+    transition.for_each_remaining([&](const std::string&, const model::GraphAction& action, bool) {
+      names.insert(action.resource);
+    });
+  }
+  const planner::Plan& plan = transitions.newest()->plan();
+  for (std::size_t index = 0; !names.empty() && index < plan.graph.actions.size(); ++index) {
+    if (const planner::Fate fate = plan.steps[index].fate;
+        fate == planner::Fate::deferred || fate == planner::Fate::left_out) {
+      names.insert(plan.graph.actions[index].resource);
+    }
   }
   return names;
 }
@@ -35,14 +42,14 @@ void SetbackReview::take_check(Context& node, const OperationResult& check) {
   }
 }
 
-void SetbackReview::run(Context& node, const Transition& transition,
+void SetbackReview::run(Context& node, const Transitions& transitions,
                         const Outages::Forecast& forecast) {
   const TimePoint now = node.now().steady;
   if (!due_ || now < *due_) {
     return;
   }
   due_.reset();
-  const model::Setbacks& setbacks = transition.graph().setbacks;
+  const model::Setbacks& setbacks = transitions.newest()->graph().setbacks;
   outages_.keep_only(setbacks, now);
   retries_.prune(now);
   if (std::exchange(is_new_, false)) {
@@ -56,7 +63,7 @@ void SetbackReview::run(Context& node, const Transition& transition,
   const auto wake = [this](std::optional<TimePoint> time) {
     due_ = time && (!due_ || *time < *due_) ? time : due_;
   };
-  const std::set<std::string> busy = busy_resources(node, transition);
+  const std::set<std::string> busy = busy_resources(node, transitions);
   RunActions checks;
   for (const model::Setback& setback : setbacks.resources) {
     if (busy.contains(setback.resource)) {

@@ -6,7 +6,7 @@
 
 #include "core/controller/dc/outages.h"
 #include "core/controller/dc/start_retries.h"
-#include "core/controller/transition/transition.h"
+#include "core/controller/transition/transitions.h"
 
 namespace mainstay::controller {
 
@@ -19,8 +19,8 @@ class SetbackReview {
     is_new_ = true;
   }
   void take_check(Context& node, const OperationResult& check);
-  /// Does what is due, and arms Timer::setbacks. `transition` must be up to date.
-  void run(Context& node, const Transition& transition, const Outages::Forecast& forecast);
+  /// Does what is due, and arms Timer::setbacks. The newest transition must be up to date.
+  void run(Context& node, const Transitions& transitions, const Outages::Forecast& forecast);
 
  private:
   Outages outages_;

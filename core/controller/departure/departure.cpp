@@ -5,7 +5,6 @@
 
 #include "core/base/format.h"
 #include "core/cib/query.h"
-#include "core/controller/transition/describe.h"
 
 namespace mainstay::controller {
 namespace {

@@ -120,11 +120,11 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
   return reasons;
 }
 
-Fencings FencingCoordinator::state_for_plan() {
-  Fencings fencings{.possible = node_.supports(Feature::fencing),
-                    .running = {},
-                    .failed = {},
-                    .not_unfenced = reasons_against_unfencing()};
+planner::Fencings FencingCoordinator::state_for_plan() {
+  planner::Fencings fencings{.possible = node_.supports(Feature::fencing),
+                             .running = {},
+                             .failed = {},
+                             .not_unfenced = reasons_against_unfencing()};
   for (const auto& [target, fencing] : node_.fencings().running()) {
     fencings.running[target] = {fencing.id, fencing.action};
   }
@@ -169,7 +169,7 @@ std::vector<std::string> FencingCoordinator::retries_in_progress() const {
     const fencing::PastFencing* last = last_of(past, target);
     if (fencing.action != "on" && last != nullptr && !last->succeeded && last->action != "on") {
       sentences.push_back(target + " must be fenced, and the cluster is retrying because " +
-                          failed_fencing_text(target, last->reason));
+                          planner::failed_fencing_text(target, last->reason));
     }
   }
   return sentences;

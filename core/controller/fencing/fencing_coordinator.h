@@ -13,9 +13,10 @@
 #include "core/base/time.h"
 #include "core/controller/context/context.h"
 #include "core/controller/fencing/latecomers.h"
-#include "core/controller/transition/transition.h"
 #include "core/fencing/fencing_config.h"
 #include "core/fencing/record.h"
+#include "core/model/transition_graph.h"
+#include "core/planner/situation.h"
 
 namespace mainstay::controller {
 
@@ -43,7 +44,7 @@ class FencingCoordinator {
   /// Sends the request for a fence action of the DC's plan.
   void request(const std::string& id, const model::GraphAction& action);
   /// For the DC's next plan. Arms Timer::fence_retry for the end of the first pause.
-  Fencings state_for_plan();
+  planner::Fencings state_for_plan();
   /// For the DC's report: one sentence for each operation that follows a failed one.
   std::vector<std::string> retries_in_progress() const;
   /// An operation failed. `tried`: it reached a device. May pause further attempts.

@@ -7,7 +7,6 @@
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/controller/replica/operation_records.h"
-#include "core/controller/transition/describe.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
@@ -18,7 +17,7 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
   for (const DispatchedAction& action : message.actions) {
     const bool is_check = is_node_check(action) && node_.supports(Feature::outages);
     const bool waits = is_check || node_.in_flight().contains(action.key);
-    if (parts_.dc.delivered(action.key) && !waits) {
+    if (parts_.dc.delivered(action) && !waits) {
       // Any other action was dropped because its node is not a member, and has not happened.
       const bool done = only_changes_status(action);
       parts_.dc.finish(action.key, done);
@@ -57,13 +56,13 @@ void ActionHandler::dispatch(const DispatchedAction& action, bool is_check) {
 
 void ActionHandler::note_result(const OperationResult& result) {
   const bool good = is_expected(result);
-  const bool probe = result.action.task == "monitor" && result.action.interval == Duration{0};
+  const bool probe = result.action.task == Task::monitor && result.action.interval == Duration{0};
   if (result.status == model::OperationStatus::cancelled) {
     return;
   }
   const model::ResourceEvent event{.node = result.action.node,
                                    .resource = result.action.resource,
-                                   .task = result.action.task,
+                                   .task = result.action.task.name(),
                                    .interval = result.action.interval,
                                    .expected_rc = cib::expected_rc(result.action.key),
                                    .rc = result.rc,
@@ -78,7 +77,7 @@ void ActionHandler::note_result(const OperationResult& result) {
     return;
   }
   LogFields fields{{"resource", result.action.resource},
-                   {"action", result.action.task},
+                   {"action", result.action.task.name()},
                    {"rc", std::to_string(result.rc)},
                    {"took_ms", std::to_string(result.took.count())}};
   if (result.action.node != node_.self().name) {
@@ -123,8 +122,8 @@ void ActionHandler::apply(WallTime sent, const OperationResult& message) {
 
 void ActionHandler::record(WallTime sent, const OperationResult& message) {
   const DispatchedAction& action = message.action;
-  const std::string count =
-      formatted("fail-count-{}#{}_{}", action.resource, action.task, action.interval.count());
+  const std::string count = formatted("fail-count-{}#{}_{}", action.resource, action.task.name(),
+                                      action.interval.count());
   const bool may_count = !is_expected(message);
   const auto failures = may_count ? node_.attributes().value(action.node, count) : std::nullopt;
   parts_.replica.apply(message, sent);
@@ -138,7 +137,7 @@ void ActionHandler::record(WallTime sent, const OperationResult& message) {
 
 void ActionHandler::apply(const OperationCancelled& message) {
   parts_.replica.apply(message);
-  const bool wanted = parts_.dc.wanted_action(message.key) != nullptr;
+  const bool wanted = parts_.dc.awaits(message.key);
   parts_.dc.finish(message.key, true);
   if (!wanted) {
     parts_.dc.replan();
@@ -156,10 +155,10 @@ void ActionHandler::apply(WallTime sent, const OperationLost& message) {
                "no result was received for an action; treating it as failed",
                {{"action", describe(lost->second)}});
     if (const DispatchedAction& action = lost->second;
-        !action.resource.empty() && action.task != "cancel") {
+        !action.resource.empty() && action.task != Task::cancel) {
       parts_.history.add(model::observed::ActionEnded{{.node = action.node,
                                                        .resource = action.resource,
-                                                       .task = action.task,
+                                                       .task = action.task.name(),
                                                        .interval = action.interval,
                                                        .rc = model::kOcfErrGeneric,
                                                        .status = model::OperationStatus::timed_out},

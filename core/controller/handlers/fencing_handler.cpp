@@ -110,10 +110,10 @@ void FencingHandler::apply(std::uint32_t from, WallTime sent, const FenceEnded& 
   // An operator's request that no device can serve must not pause the cluster's own.
   if (!result.succeeded && !needless &&
       (cib::lists_node(node_.cib(), result.target) || node_.remotes().is_remote(result.target)) &&
-      (tried || parts_.dc.wanted_action(id) != nullptr)) {
+      (tried || parts_.dc.awaits(id))) {
     parts_.fencer.failed(result.target, tried);
   }
-  const bool wanted = parts_.dc.wanted_action(id) != nullptr;
+  const bool wanted = parts_.dc.awaits(id);
   parts_.dc.finish(id, result.succeeded);
   if (!wanted || !result.succeeded) {
     parts_.dc.replan();

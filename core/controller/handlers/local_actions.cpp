@@ -5,23 +5,22 @@
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
-#include "core/controller/transition/describe.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 
 void LocalActions::run(const DispatchedAction& action) {
   // The DC may have planned a start before it received the request to shut down.
-  if (node_.place().is_behind() ||
-      (parts_.departure.is_leaving() && (action.task == "start" || action.task == "promote"))) {
+  if (node_.place().is_behind() || (parts_.departure.is_leaving() &&
+                                    (action.task == Task::start || action.task == Task::promote))) {
     refuse(action);
     return;
   }
-  if (action.task == "do_shutdown") {
+  if (action.task == Task::do_shutdown) {
     parts_.departure.release();
     return;
   }
-  if (action.task == "cancel") {
+  if (action.task == Task::cancel) {
     std::vector<Effect> effects;
     OperationCancelled cancelled = parts_.local.cancel(action, effects);
     node_.emit(std::move(effects));
@@ -64,7 +63,8 @@ void LocalActions::finished(const model::ActionOutcome& outcome) {
   }
   // Only the cluster's plan ensures that the action follows the end of the migration.
   if (result && node_.is<InCluster>() && result->action.interval == Duration{0} &&
-      result->action.task != "notify" && !is_node_check(result->action) && is_expected(*result)) {
+      result->action.task != Task::notify && !is_node_check(result->action) &&
+      is_expected(*result)) {
     parts_.migrations.note_settled_here(result->action.resource);
   }
   if (result && (node_.is<InCluster>() || node_.is<LocalShutdown>())) {
@@ -116,7 +116,7 @@ void LocalActions::align_monitors_with_history(std::string_view prefix) {
       [this](const DispatchedAction& action) {
         return node_.in_flight().contains(action.key) ||
                cib::has_recurring_history(node_.cib(), node_.self().name, action.resource,
-                                          action.task, action.interval);
+                                          action.task.name(), action.interval);
       },
       prefix));
   parts_.local.report_again(

@@ -69,8 +69,8 @@ void RemoteHandler::apply(std::uint32_t from, WallTime sent, const RemoteReport&
       checked_report(node_.replica(), message.node, message.envelope);
   const Message* checked = content ? &*content : nullptr;
   if (const auto* result = std::get_if<OperationResult>(checked)) {
-    const bool was_unfenced =
-        result->action.task == "stop" && node_.attributes().value(message.node, "#node-unfenced");
+    const bool was_unfenced = result->action.task == Task::stop &&
+                              node_.attributes().value(message.node, "#node-unfenced");
     parts_.actions.apply(sent, *result);
     if (was_unfenced && !node_.attributes().value(message.node, "#node-unfenced")) {
       parts_.dc.replan();

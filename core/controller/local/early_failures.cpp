@@ -9,7 +9,7 @@ namespace mainstay::controller {
 
 void EarlyFailures::note(const OperationResult& result, TimePoint now) {
   const DispatchedAction& action = result.action;
-  if (action.task == "start" && is_expected(result)) {
+  if (action.task == Task::start && is_expected(result)) {
     Series& series = series_[action.resource];
     series.is_running = true;
     series.changed = now;
@@ -22,11 +22,11 @@ void EarlyFailures::note(const OperationResult& result, TimePoint now) {
   }
   Series& series = found->second;
   // A probe follows a cleanup, which promises a fresh attempt.
-  if (is_probe(action) || (action.task == "stop" && series.is_running)) {
+  if (is_probe(action) || (action.task == Task::stop && series.is_running)) {
     series_.erase(found);
-  } else if (action.task == "stop") {
+  } else if (action.task == Task::stop) {
     series.changed = now;
-  } else if (action.task == "monitor" && series.is_running && !is_expected(result) &&
+  } else if (action.task == Task::monitor && series.is_running && !is_expected(result) &&
              result.status == model::OperationStatus::done &&
              result.failure_kind != model::FailureKind::impaired) {
     ++series.failures;
@@ -47,7 +47,7 @@ void EarlyFailures::note_running(std::string_view resource, TimePoint now) {
 std::optional<std::string> EarlyFailures::refusal(const DispatchedAction& action, TimePoint now) {
   // After a longer pause, the start is no part of the recovery.
   constexpr Duration kLongestRecovery{30'000};
-  const auto found = action.task == "start" ? series_.find(action.resource) : series_.end();
+  const auto found = action.task == Task::start ? series_.find(action.resource) : series_.end();
   // Another on-fail could fence the node or require an administrator, for a start that never ran.
   if (found == series_.end() || found->second.failures < kLimit ||
       now > found->second.changed + kLongestRecovery ||

@@ -76,7 +76,7 @@ DispatchedAction probe_of_started(std::string resource, std::string node, std::s
   probe.key = std::move(key);
   probe.node = std::move(node);
   probe.resource = std::move(resource);
-  probe.task = "monitor";
+  probe.task = Task::monitor;
   probe.timeout = kTimeout;
   return probe;
 }
@@ -88,7 +88,7 @@ Effect LocalOperations::run(DispatchedAction action, Running running) {
   return RunAction{{.call_id = call,
                     .resource = std::move(action.resource),
                     .agent = std::move(action.agent),
-                    .action = std::move(action.task),
+                    .action = action.task.name(),
                     .parameters = std::move(action.parameters),
                     .own_parameters = std::move(action.own_parameters),
                     .meta = std::move(action.meta),
@@ -140,7 +140,7 @@ std::vector<Effect> LocalOperations::order(DispatchedAction action, TimePoint no
     }
     return effects;
   }
-  if (const auto old = timers_.find({action.resource, action.task, action.interval});
+  if (const auto old = timers_.find({action.resource, action.task.name(), action.interval});
       old != timers_.end()) {
     end(old, effects);
   }

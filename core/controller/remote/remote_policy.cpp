@@ -53,7 +53,7 @@ bool check_result(const Replica& replica, const std::string& name, OperationResu
     return text.empty() || is_plain_name(text);
   };
   return action.node == name && !is_of_connection(action) && printable(lists) == lists &&
-         is_plain_name(action.resource) && is_plain_name(action.task) &&
+         is_plain_name(action.resource) && is_plain_name(action.task.name()) &&
          is_plain_name(action.key) && is_name_or_empty(action.agent.standard) &&
          is_name_or_empty(action.agent.provider) && is_name_or_empty(action.agent.type);
 }
@@ -178,9 +178,9 @@ std::optional<Message> checked_report(const Replica& replica, const std::string&
     is_valid = check_result(replica, name, *result);
   } else if (const auto* cancelled = std::get_if<OperationCancelled>(message)) {
     const auto known = replica.in_flight().find(cancelled->key);
-    is_valid =
-        cancelled->node == name && (known == replica.in_flight().end() ||
-                                    (known->second.node == name && known->second.task == "cancel"));
+    is_valid = cancelled->node == name &&
+               (known == replica.in_flight().end() ||
+                (known->second.node == name && known->second.task == Task::cancel));
   } else if (const auto* set = std::get_if<NodeAttribute>(message)) {
     is_valid = set->node == name && set->request == 0 &&
                model::defect({.name = set->name, .value = set->value}).empty();

@@ -9,6 +9,7 @@
 #include "core/cib/unfinished.h"
 #include "core/controller/replica/operation_records.h"
 #include "core/model/operation_codes.h"
+#include "core/model/setback.h"
 
 namespace mainstay::controller {
 namespace {
@@ -27,7 +28,7 @@ bool Actions::has_any_on(const std::string& node) const {
 }
 
 void Actions::begin(const DispatchedAction& action, WallTime sent) {
-  if (action.task.starts_with("reload") && cib_.supports(Feature::lasting_evidence)) {
+  if (is_reload(action.task) && cib_.supports(Feature::lasting_evidence)) {
     cib::keep_role(cib_.document(), action.node, action.resource);
   }
   evidence_.note_arrival(action);
@@ -39,7 +40,7 @@ void Actions::begin(const DispatchedAction& action, WallTime sent) {
 }
 
 void Actions::record_pending(const DispatchedAction& action, WallTime sent) {
-  if (action.resource.empty() || action.task == "cancel" || !leaves_pending_entry(action)) {
+  if (action.resource.empty() || action.task == Task::cancel || !leaves_pending_entry(action)) {
     return;
   }
   cib::OperationRecord record = pending_record(action, cib_.level());
@@ -52,11 +53,11 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
   cib_.advance();
   if (result.status == model::OperationStatus::cancelled) {
     cib::forget_operation(cib_.document(), result.action.node, result.action.resource,
-                          result.action.task, result.action.interval);
+                          result.action.task.name(), result.action.interval);
     return false;
   }
   // A connection moves with its migrate_from. Without that, this entry would cause a fencing.
-  if (result.action.task == "migrate_to" && is_of_connection(result.action) &&
+  if (result.action.task == Task::migrate_to && is_of_connection(result.action) &&
       cib_.supports(Feature::lasting_evidence)) {
     return false;
   }
@@ -86,7 +87,7 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
 /// A stop or a failure does not end an outage. The DC then checks the node.
 void Actions::record_outage(const OperationResult& result) {
   const DispatchedAction& action = result.action;
-  if (action.task != "start" && action.task != "monitor") {
+  if (action.task != Task::start && action.task != Task::monitor) {
     return;
   }
   cib::Document& document = cib_.document();
@@ -108,15 +109,16 @@ void Actions::record_outage(const OperationResult& result) {
 
 void Actions::record_failure(const OperationResult& result, WallTime sent) {
   const DispatchedAction& action = result.action;
-  const bool counted = action.interval > Duration{0} || action.task == "promote" ||
-                       action.task == "demote" || action.task == "start" || action.task == "stop";
+  const bool counted = action.interval > Duration{0} || action.task == Task::promote ||
+                       action.task == Task::demote || action.task == Task::start ||
+                       action.task == Task::stop;
   if (!counted) {
     return;
   }
   if (action.on_fail == "ignore") {  // shown, not counted
     cib::set_transient_attribute(cib_.document(), action.node,
-                                 "last-failure-" + action.resource + "#" + action.task + "_" +
-                                     std::to_string(action.interval.count()),
+                                 "last-failure-" + action.resource + "#" + action.task.name() +
+                                     "_" + std::to_string(action.interval.count()),
                                  std::to_string(to_unix_seconds(sent)));
     return;
   }
@@ -126,10 +128,10 @@ void Actions::record_failure(const OperationResult& result, WallTime sent) {
                                  std::to_string(to_unix_seconds(sent)));
   }
   const bool fatal_start =
-      action.task == "start" &&
+      action.task == Task::start &&
       cib::cluster_option(cib_.document(), "start-failure-is-fatal") != "false";
-  cib::count_failure(cib_.document(), action.node, action.resource, action.task, action.interval,
-                     sent, fatal_start || action.task == "stop");
+  cib::count_failure(cib_.document(), action.node, action.resource, action.task.name(),
+                     action.interval, sent, fatal_start || action.task == Task::stop);
 }
 
 void Actions::end(const OperationCancelled& cancelled) {
@@ -161,7 +163,7 @@ void Actions::abandon_all_on(const std::string& node) {
 void Actions::take_as_absent(const std::string& node) {
   std::erase_if(in_flight_, [&](const auto& entry) {
     const DispatchedAction& action = entry.second;
-    if (action.node != node || (action.task != "monitor" && action.task != "cancel")) {
+    if (action.node != node || (action.task != Task::monitor && action.task != Task::cancel)) {
       return false;
     }
     if (!is_probe(action)) {

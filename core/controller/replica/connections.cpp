@@ -9,7 +9,7 @@ namespace mainstay::controller {
 namespace {
 
 /// An action on the connection's owner that no transition has requested.
-DispatchedAction implied_action(const RemoteNode& node, const char* task) {
+DispatchedAction implied_action(const RemoteNode& node, Task::Kind task) {
   DispatchedAction action = node.start;
   action.key = "0:0:0:" + std::string(36, '0');
   action.task = task;
@@ -56,13 +56,13 @@ void Connections::end(const std::string& name, RemoteNode& node) {
   actions_.drop(node.start.key);
   actions_.drop(node.stop);
   if (cib::has_history(cib_.document(), node.owner, name)) {
-    complete(implied_action(node, "stop"), model::kOcfOk);
+    complete(implied_action(node, Task::stop), model::kOcfOk);
   }
   node.owner.clear();
 }
 
 void Connections::record_start(const RemoteNode& node) {
-  actions_.end(result_of(implied_action(node, "start"), model::kOcfOk), time_);
+  actions_.end(result_of(implied_action(node, Task::start), model::kOcfOk), time_);
 }
 
 void Connections::reset() {

@@ -85,7 +85,7 @@ Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::st
 
 /// A target that is not a member is either marked already, or was fenced.
 void Evidence::note_arrival(const DispatchedAction& action) {
-  if (action.task == "migrate_to" && cib_.supports(Feature::protected_history) &&
+  if (action.task == Task::migrate_to && cib_.supports(Feature::protected_history) &&
       !is_of_connection(action) && accepts_actions_(migration_target(action))) {
     cib::record_arrival(cib_.document(), record_of(action, cib_.level()));
   }

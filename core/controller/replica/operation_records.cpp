@@ -21,7 +21,7 @@ bool is_expected(const OperationResult& result) {
 }
 
 bool has_found_active(const OperationResult& result) {
-  return result.action.task == "monitor" && result.action.interval == Duration{0} &&
+  return result.action.task == Task::monitor && result.action.interval == Duration{0} &&
          (is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted));
 }
 
@@ -38,11 +38,11 @@ std::string outage_text(const OperationResult& failure) {
 }
 
 bool forgets_history(const DispatchedAction& action) {
-  return action.task == "lrm_delete" || action.task == "delete";
+  return action.task == Task::lrm_delete || action.task == Task::remove;
 }
 
 bool only_changes_status(const DispatchedAction& action) {
-  return action.task == "clear_failcount" || forgets_history(action);
+  return action.task == Task::clear_failcount || forgets_history(action);
 }
 
 cib::OperationRecord record_of(const DispatchedAction& action, int level) {
@@ -50,7 +50,7 @@ cib::OperationRecord record_of(const DispatchedAction& action, int level) {
   record.node = action.node;
   record.resource = action.resource;
   record.agent = action.agent;
-  record.operation = action.task;
+  record.operation = action.task.name();
   record.interval = action.interval;
   record.transition_key = action.key;
   record.parameters = action.parameters;

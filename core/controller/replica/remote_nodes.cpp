@@ -268,7 +268,7 @@ void RemoteNodes::clear(const std::string& name) {
 // Actions and guests
 
 void RemoteNodes::follow(const DispatchedAction& action) {
-  if (action.task == "start") {
+  if (action.task == Task::start) {
     end_guest(action.resource);  // Nothing of an earlier instance of a container remains.
   }
   note_arrival(action);
@@ -295,7 +295,7 @@ void RemoteNodes::follow_survivor(const OperationResult& result) {
   if (found == all_.end() || !found->second.may_have_survived) {
     return;
   }
-  if (result.action.task == "stop" && !parts_.actions.has_any_on(name) &&
+  if (result.action.task == Task::stop && !parts_.actions.has_any_on(name) &&
       !may_run_resources(name)) {
     cib::set_transient_attribute(cib_.document(), name, "#node-unfenced", std::nullopt);
   }
@@ -317,7 +317,7 @@ void RemoteNodes::follow_container(const OperationResult& result) {
   std::string& host = all_.at(guest->second).host;
   const bool is_there =
       cib::may_run_resource(cib_.document(), action.node, action.resource, cib_.evidence());
-  if (is_there && (action.task == "migrate_from" || host.empty())) {
+  if (is_there && (action.task == Task::migrate_from || host.empty())) {
     host = action.node;
   } else if (!is_there && host == action.node) {
     relocate_guest(action.resource);
@@ -435,18 +435,18 @@ void RemoteNodes::reconfigure(bool are_new_ones_clean) {
 void RemoteNodes::run_connection(const DispatchedAction& action, WallTime sent) {
   connections_.set_time(sent);
   changed_.insert(action.resource);
-  if (action.task == "start" || action.task == "migrate_from") {
+  if (action.task == Task::start || action.task == Task::migrate_from) {
     start_connection(action, sent);
     return;
   }
   const auto found = all_.find(action.resource);
   const bool is_owner = found != all_.end() && found->second.owner == action.node;
-  if (!is_owner && !is_probe(action) && action.task != "stop") {
+  if (!is_owner && !is_probe(action) && action.task != Task::stop) {
     cib::forget_resource(cib_.document(), action.node, action.resource);
     return;
   }
   parts_.actions.add(action);
-  if (is_owner && action.task == "stop") {
+  if (is_owner && action.task == Task::stop) {
     found->second.stop = action.key;
     stop_connection_if_due(action.resource);
     return;
@@ -475,7 +475,7 @@ void RemoteNodes::start_connection(const DispatchedAction& action, WallTime sent
   if (is_unseen && !cib::fences_at_startup(cib_.document())) {
     node.resources = Resources::none;
   }
-  if (action.task == "migrate_from" && cib_.supports(Feature::lasting_evidence) &&
+  if (action.task == Task::migrate_from && cib_.supports(Feature::lasting_evidence) &&
       !node.owner.empty() && node.owner != action.node) {
     cib::forget_resource(cib_.document(), node.owner, name);  // The whole migration happens here.
   }

@@ -310,7 +310,7 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       continue;
     }
     // Nothing would record that the resource arrives on such a target.
-    if (action.task == "migrate_to" && supports(Feature::lasting_evidence) &&
+    if (action.task == Task::migrate_to && supports(Feature::lasting_evidence) &&
         !parts_->accepts_actions(migration_target(action))) {
       continue;
     }
@@ -348,7 +348,7 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   const RemoteNode* node = remotes().find(result.action.node);
   const bool awaits_session = supports(Feature::absent_nodes) && is_probe(result.action) &&
                               node != nullptr && node->is<remote_state::Searching>();
-  if (result.action.resource.empty() || result.action.task == "cancel" || awaits_session) {
+  if (result.action.resource.empty() || result.action.task == Task::cancel || awaits_session) {
     parts_->actions.drop(lost.key);
     parts_->cib.advance();
     return;

@@ -12,11 +12,11 @@ void LiveMigrations::note_action(const DispatchedAction& action) {
   if (migration_target(action) == node_.self().name) {
     arriving_.insert(action.resource);
     has_changed_ = true;
-    if (action.task == "migrate_to" && !node_.supports(Feature::full_history)) {
+    if (action.task == Task::migrate_to && !node_.supports(Feature::full_history)) {
       unrecorded_.insert(action.resource);
     }
   }
-  if (action.task == "migrate_to") {
+  if (action.task == Task::migrate_to) {
     std::erase_if(all_, [&](const Migration& old) { return old.resource == action.resource; });
     all_.insert({action.resource, action.node, migration_target(action)});
     has_changed_ = true;
@@ -28,7 +28,7 @@ bool LiveMigrations::take_overlooked(const DispatchedAction& action) {
     return false;
   }
   const auto is_arrival = [&](const auto& entry) {
-    return entry.second.task == "migrate_to" && entry.second.resource == action.resource &&
+    return entry.second.task == Task::migrate_to && entry.second.resource == action.resource &&
            migration_target(entry.second) == node_.self().name;
   };
   if (std::ranges::any_of(node_.in_flight(), is_arrival)) {
@@ -42,9 +42,9 @@ bool LiveMigrations::take_overlooked(const DispatchedAction& action) {
 /// already in flight can end before it.
 void LiveMigrations::note_end(const DispatchedAction& ended) {
   const auto is_migration = [&](const auto& entry) {
-    return entry.second.task == "migrate_to" && entry.second.resource == ended.resource;
+    return entry.second.task == Task::migrate_to && entry.second.resource == ended.resource;
   };
-  if (ended.interval == Duration{0} && ended.task != "notify" &&
+  if (ended.interval == Duration{0} && ended.task != Task::notify &&
       std::ranges::count(all_, ended.resource, &Migration::resource) > 0 &&
       std::ranges::none_of(node_.in_flight(), is_migration)) {
     all_ = after_result(all_, ended.resource, ended.node);

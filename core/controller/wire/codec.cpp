@@ -18,7 +18,11 @@ void fields(Codec& codec, DispatchedAction& action) {
   codec("key", action.key);
   codec("node", action.node);
   codec("resource", action.resource);
-  codec("task", action.task);
+  std::string task = action.task.name();
+  codec("task", task);
+  if (codec.is_reading()) {
+    action.task = std::move(task);
+  }
   codec("class", action.agent.standard);
   codec("provider", action.agent.provider);
   codec("type", action.agent.type);
@@ -42,6 +46,7 @@ void fields(Codec& codec, PlanReport& report) {
   codec("position", report.position);
   codec("idle", report.idle);
   codec("blocked", report.blocked);
+  codec.optional("waiting", report.waiting);
 }
 
 void fields(Codec& codec, fencing::Attempt& attempt) {

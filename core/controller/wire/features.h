@@ -37,8 +37,10 @@ enum class Feature {
   absent_nodes,      ///< an unreachable node in maintenance mode is not probed
   inherited_state,   ///< a new cluster learns of idle remote nodes and of earlier fabric fencing
 
-  outages,          ///< nodes are checked, and outages and early failures are recorded
-  announced_stops,  ///< a stop names the resources that stop after it
+  outages,             ///< nodes are checked, and outages and early failures are recorded
+  announced_stops,     ///< a stop names the resources that stop after it
+  owed_notifications,  ///< a new DC sends the notifications of its predecessor's actions
+  named_waits,         ///< the DC reports why actions wait
 };
 
 constexpr int level_of(Feature feature) {
@@ -71,6 +73,8 @@ constexpr int level_of(Feature feature) {
       return 4;
     case Feature::outages:
     case Feature::announced_stops:
+    case Feature::owed_notifications:
+    case Feature::named_waits:
       return 5;
   }
   return kLevel;

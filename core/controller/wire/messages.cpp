@@ -81,6 +81,10 @@ static void fields(Codec& codec, RunActions& run) {
   codec.optional("reasons", run.reasons);
 }
 
+static void fields(Codec& codec, OweNotifications& owed) {
+  codec("notifications", owed.notifications);
+}
+
 static void fields(Codec& codec, OperationResult& result) {
   codec("action", result.action);
   codec("call_id", result.call_id);
@@ -228,7 +232,7 @@ static void fields(Codec& codec, Envelope& envelope) {
       "shutdown", "leaving", "facts", "report", "give_up", "stored", "end_round", "echo", "fence",
       "fence_step", "fence_step_ended", "fence_ended", "forget_past", "write_dampened", "returned",
       "power_on_ended", "remote_connected", "remote_unreachable", "remote_lost", "remote_returned",
-      "remote_report"};
+      "remote_report", "owe"};
   // clang-format on
   codec("s", envelope.session);
   codec("w", envelope.sent);

@@ -83,7 +83,7 @@ struct DispatchedAction {
   std::string key;
   std::string node;
   std::string resource;
-  std::string task;
+  Task task;
   model::AgentName agent;
   Duration interval{0};
   Duration timeout{0};
@@ -98,6 +98,11 @@ struct RunActions {
   std::vector<DispatchedAction> actions;
   /// By key: why a role is withdrawn. Only logs use it, and earlier releases ignore it.
   std::map<std::string, std::string> reasons = {};
+};
+
+/// Feature::owed_notifications: the DC, or the next one, must send these. See OwedNotifications.
+struct OweNotifications {
+  std::vector<DispatchedAction> notifications;
 };
 
 /// The end of an ordered action, or a changed result of a recurring one. `action.node` ran it.
@@ -232,6 +237,7 @@ struct PlanReport {
   std::uint64_t position = 0;
   bool idle = false;
   std::vector<std::string> blocked;
+  std::vector<std::string> waiting = {};  ///< Feature::named_waits: see planner::Plan::waits
   bool operator==(const PlanReport&) const = default;
 };
 
@@ -240,7 +246,7 @@ using Message =
                  OperationLost, NodeAttribute, ShutdownNode, Leaving, QuorumInfo, PlanReport,
                  GiveUp, Stored, EndRound, Barrier, FenceRequested, FenceStep, FenceStepEnded,
                  FenceEnded, ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
-                 RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport>;
+                 RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport, OweNotifications>;
 
 /// `session` is the sender's. A message is void if the replica has another session for its sender.
 struct Envelope {
@@ -255,13 +261,5 @@ Result<Envelope> decode(std::string_view bytes);
 
 /// 64-bit FNV-1a: names views, rounds and replicas. Not a defence against forgery.
 std::uint64_t fingerprint(std::string_view bytes, std::uint64_t seed = 14695981039346656037ULL);
-
-/// Empty unless the action is the first half of a live migration.
-template <class Action>
-std::string migration_target(const Action& action) {
-  const auto target =
-      action.task == "migrate_to" ? action.meta.find("migrate_target") : action.meta.end();
-  return target == action.meta.end() ? "" : target->second;
-}
 
 }  // namespace mainstay::controller

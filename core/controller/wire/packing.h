@@ -68,6 +68,7 @@ class Packer {
     bytes_ += static_cast<char>(number);
   }
   void put(Duration duration) { put(duration.count()); }
+  void put(const Task& task) { put(task.name()); }
   void put(const std::string& text) {
     put(text.size());
     bytes_ += text;
@@ -139,6 +140,7 @@ class Unpacker {
  private:
   void get(Duration& duration) { duration = Duration{static_cast<Duration::rep>(number())}; }
   void get(std::string& value) { value = text(); }
+  void get(Task& task) { task = std::string(text()); }
   template <class Value>
   void get(std::optional<Value>& value) {
     if (number() != 0) {

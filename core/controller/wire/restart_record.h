@@ -9,10 +9,13 @@
 #include <string>
 #include <vector>
 
-#include "core/controller/wire/migrations.h"
 #include "core/fencing/record.h"
+#include "core/planner/migrations.h"
 
 namespace mainstay::controller {
+
+using planner::Migration;
+using planner::Migrations;
 
 /// RemoteNodes::idle(), as one host of a ring last saw them. Another host's daemon may have run
 /// longer, so a node is idle only if all hosts agree.

@@ -151,7 +151,7 @@ Result<ChangePlan> plan_applied_change(const cib::Document& cib, const cib::Docu
   for (const model::GraphAction& action : graph.actions) {
     if (action.runnable && !action.resource.empty()) {
       actions.push_back(
-          {{"resource", action.resource}, {"task", action.task}, {"node", action.node}});
+          {{"resource", action.resource}, {"task", action.task.name()}, {"node", action.node}});
     }
   }
   ChangePlan plan;

@@ -36,7 +36,7 @@ std::string meta_of(const GraphAction& action, const char* name) {
 
 /// A guest's fencing is a pseudo-action, which is called by its key.
 std::string operation_of(const GraphAction& action) {
-  return action.meta.contains("stonith_action") ? "stonith" : action.task;
+  return action.meta.contains("stonith_action") ? "stonith" : action.task.name();
 }
 
 const char* element_of(const GraphAction& action) {
@@ -98,12 +98,13 @@ std::string operation_key(const GraphAction& action) {
     return "stonith-" + action.node + "-" + fencing;
   }
   if (action.label.empty()) {
-    return action.kind == ActionKind::pseudo ? action.task : action.task + "-" + action.node;
+    return action.kind == ActionKind::pseudo ? action.task.name()
+                                             : action.task.name() + "-" + action.node;
   }
-  std::string task = action.task;
-  if (action.task == "cancel") {
+  std::string task = action.task.name();
+  if (action.task == model::Task::cancel) {
     task = meta_of(action, "operation");
-  } else if (action.task == "notify" && action.kind == ActionKind::resource) {
+  } else if (action.task == model::Task::notify && action.kind == ActionKind::resource) {
     task = meta_of(action, "notify_type") + "_notify_" + meta_of(action, "notify_operation");
   }
   return action.label + "_" + task + "_" + std::to_string(action.interval.count());

@@ -49,21 +49,22 @@ std::string action_line(const model::GraphAction& action) {
                      how == action.meta.end() ? "reboot" : how->second);
   }
   if (action.kind == ActionKind::pseudo) {
-    const std::string name = action.label.empty() ? action.task
-                                                  : formatted("{}_{}_{}", action.label, action.task,
-                                                              action.interval.count());
+    const std::string name =
+        action.label.empty()
+            ? action.task.name()
+            : formatted("{}_{}_{}", action.label, action.task.name(), action.interval.count());
     return "* Pseudo action:   " + name + where;
   }
-  if (action.task == "cancel" || action.kind == ActionKind::resource) {
+  if (action.task == model::Task::cancel || action.kind == ActionKind::resource) {
     const std::string task = action.interval > Duration(0)
-                                 ? formatted("{}={}", action.task, action.interval.count())
-                                 : action.task;
+                                 ? formatted("{}={}", action.task.name(), action.interval.count())
+                                 : action.task.name();
     return formatted("* Resource action: {:<15} {}{}", action.label, task, where);
   }
   if (action.label.empty()) {
-    return "* Cluster action:  " + action.task + where;
+    return "* Cluster action:  " + action.task.name() + where;
   }
-  return formatted("* Cluster action:  {} for {}{}", action.task, action.label, where);
+  return formatted("* Cluster action:  {} for {}{}", action.task.name(), action.label, where);
 }
 
 }  // namespace mainstay::report

@@ -92,6 +92,11 @@ Strings waits_of(const model::ClusterState& state, const model::TransitionGraph&
       waits.push_back(sentence);
     }
   }
+  for (const std::string& sentence : cluster.waiting) {
+    if (concerns(std::string_view(sentence).substr(0, sentence.find(" wait")), related, all)) {
+      waits.push_back(sentence);
+    }
+  }
   const auto add_in_flight = [&](bool only_related) {
     for (const std::string& action : cluster.in_flight) {
       if (!only_related || concerns(action, related, all)) {
@@ -101,7 +106,7 @@ Strings waits_of(const model::ClusterState& state, const model::TransitionGraph&
   };
   add_in_flight(true);
   if (waits.empty() && !required.empty()) {
-    add_in_flight(false);  // The controller adds orderings and limits that the graph lacks.
+    add_in_flight(false);  // The DC names only its first waits, and also limits the actions.
   }
   if (waits.size() > kMaxWaits) {
     const std::size_t more = waits.size() - kMaxWaits;

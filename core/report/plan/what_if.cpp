@@ -67,7 +67,7 @@ std::string graph_json(const model::ClusterState& before, const model::ClusterSt
   OrderedJson actions = OrderedJson::array();
   for (const model::GraphAction& action : graph.actions) {
     actions.push_back({{"id", action.id},
-                       {"task", action.task},
+                       {"task", action.task.name()},
                        {"resource", action.resource},
                        {"node", action.node},
                        {"interval_ms", action.interval.count()},

@@ -164,6 +164,7 @@ std::string status_json(const StatusView& view) {
                       {"fencings", fencings_json(view.cluster)},
                       {"in_flight", view.cluster.in_flight},
                       {"blocked", view.cluster.blocked},
+                      {"waiting", view.cluster.waiting},
                       {"notices", view.cluster.notices},
                       {"daemons", OrderedJson::array()},
                       {"verdict", verdict_json(view)},

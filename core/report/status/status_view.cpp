@@ -338,6 +338,7 @@ std::string status_text(const StatusView& view, bool full, bool color, bool inac
     text +=
         heading("Fencing History", bullets(fencing_history(view.cluster.past_fencings, "")), color);
   }
+  text += heading("Waiting Actions", bullets(view.cluster.waiting), color);
   text += heading("Blocked Actions", bullets(view.cluster.blocked), color);
   if (full) {
     text += heading("Actions In Progress", bullets(actions_with_progress(view.cluster)), color);

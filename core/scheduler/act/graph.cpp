@@ -65,8 +65,8 @@ class GraphBuilder {
       if (!recorded.empty() && action.task == task::kNotified) {
         out.task = std::string(action.task);
       } else if (!recorded.empty() && action.is_notice) {
-        out.task = out.meta.at("notify_type");
-        out.task.append(task::kNotice).append(out.meta.at("notify_operation"));
+        out.task = out.meta.at("notify_type") + std::string(task::kNotice) +
+                   out.meta.at("notify_operation");
       }
       return;
     }
@@ -143,7 +143,7 @@ class GraphBuilder {
   void describe(int index, GraphAction& out) const {
     const Action& action = plan_.table[index];
     out.id = ids_[at(index)];
-    out.task = action.pseudo ? action.name : action.task;
+    out.task = std::string(action.pseudo ? action.name : action.task);
     out.kind = action.pseudo                 ? ActionKind::pseudo
                : action.task == task::kFence ? ActionKind::fence
                : action.task == task::kShutdown || action.task == task::kClearFailcount ||
@@ -215,7 +215,7 @@ class GraphBuilder {
     }
     model::Values meta = told_meta(plan_.state, resource);
     meta.update(std::move(out.meta));
-    const model::Values& of_operation = operation_meta(resource, out.task, action.interval);
+    const model::Values& of_operation = operation_meta(resource, out.task.name(), action.interval);
     constexpr std::size_t kAlwaysTold = 3;  // timeout, on_node and on_node_uuid
     meta.reserve(meta.size() + of_operation.size() + kAlwaysTold);
     for (const auto& [name, value] : of_operation) {
@@ -225,7 +225,7 @@ class GraphBuilder {
       tell_lock(action, meta);
     }
     add_physical_host(action, meta);
-    if (out.task == task::kMonitor && action.interval == Duration(0)) {
+    if (out.task == model::Task::monitor && action.interval == Duration(0)) {
       if (const std::string* timeout = probe_timeout(resource)) {
         meta["timeout"] = *timeout;
       }

@@ -154,8 +154,9 @@ Finding check_settled(const Query& query) {
 
 Finding check_text(const Query& query, bool is_expected) {
   const controller::Controller& controller = *query.node.controller();
-  const std::string messages =
-      join(controller.info().notices, "; ") + join(controller.info().blocked, "; ");
+  const std::string messages = join(controller.info().notices, "; ") +
+                               join(controller.info().blocked, "; ") +
+                               join(controller.info().waiting, "; ");
   const bool is_shown =
       (messages + controller.cib().compact_text()).find(query.text()) != std::string::npos;
   return {is_shown == is_expected, "the opposite: " + messages};

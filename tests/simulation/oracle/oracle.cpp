@@ -142,6 +142,9 @@ void Oracle::before_action(const Node& node, const model::ActionRequest& request
   for (const Check& check : check_order(world_, action)) {
     record(check);
   }
+  if (const Check check = notifications_.check(action, request); !check.defect.empty()) {
+    record(check);
+  }
   const auto service = node.services.find(request.resource);
   if (service != node.services.end() &&
       (action.task == "stop" || (action.task == "demote" && service->second.promoted)) &&

@@ -10,6 +10,7 @@
 #include "core/model/cluster_event.h"
 #include "core/model/operation.h"
 #include "tests/simulation/oracle/action_log.h"
+#include "tests/simulation/oracle/notification_check.h"
 #include "tests/simulation/oracle/tally.h"
 
 namespace mainstay::simulation {
@@ -84,6 +85,7 @@ class Oracle {
   World& world_;
   std::optional<Violation> violation_;
   Coverage coverage_;
+  NotificationCheck notifications_;
   Args created_;   ///< The resources whose creation was acknowledged.
   Names removed_;  ///< The resources that a command may have deleted or renamed.
   /// Text that the final configuration must contain, and the command that wrote it.

@@ -18,9 +18,9 @@ bool reports_loop(const std::string& warning) {
 
 }  // namespace
 
-controller::Planner Plans::planner() {
-  return [this, schedule = controller::real_planner()](const cib::Document& document,
-                                                       LocalTime now) {
+controller::Scheduler Plans::scheduler() {
+  return [this, schedule = controller::real_scheduler()](const cib::Document& document,
+                                                         LocalTime now) {
     std::string input;
     if (!directory_.empty()) {
       input = formatted("{}/{}-{}.xml", directory_, loop_.now().time_since_epoch().count(),

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "core/controller/transition/plan.h"
+#include "core/controller/transition/scheduler.h"
 #include "core/model/operation.h"
 #include "tests/simulation/oracle/configuration.h"
 #include "tests/simulation/world/event_loop.h"
@@ -29,7 +29,7 @@ class Plans {
       : loop_(loop), directory_(std::move(directory)) {}
 
   /// The real scheduler. It adds the number of its run to the meta attributes of each action.
-  controller::Planner planner();
+  controller::Scheduler scheduler();
   /// Null for an action that the scheduler has not planned.
   const Plan* of(const model::ActionRequest& request) const;
   std::size_t count() const { return plans_.size(); }

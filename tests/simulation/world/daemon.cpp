@@ -106,7 +106,7 @@ Status Daemon::start_cluster_role() {
                                .process_id = std::to_string(machine_.next_pid())},
       std::move(*stored),
       node::Tuning{.level = level_,
-                   .planner = world_.plans.planner(),
+                   .scheduler = world_.plans.scheduler(),
                    .large_cib = world_.scenario.has("plan-time") ? 0 : cib::kLargeCib,
                    .does_housekeeping = world_.scenario.has("compact")});
   return Done{};

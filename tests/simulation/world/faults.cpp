@@ -55,6 +55,11 @@ void set_exit_code(World& /*world*/, Node& node, const Step& step) {
               std::stoi(step.args[2]));
 }
 
+/// The step is `agent-score RESOURCE SCORE`.
+void set_score(World& /*world*/, Node& node, const Step& step) {
+  node.inject(Fault::agent_score, step.duration, step.args.at(1), std::stoi(step.args.at(2)));
+}
+
 void heal_node(World& world, Node& node, const Step& /*step*/) {
   node.heal();
   world.corosync.heal(node.id);
@@ -261,6 +266,8 @@ const std::map<std::string, FaultKind>& fault_kinds() {
       {"false-hint", {send_hint, Reach::nothing}},
       {"agent-exit", {set_exit_code, Reach::resource}},
       {"agent-slow", {mark_with_time<Fault::agent_slow>, Reach::nothing}},
+      {"monitor-slow", {mark_with_time<Fault::monitor_slow>, Reach::nothing}},
+      {"agent-score", {set_score, Reach::resource}},
       {"fence-error", {mark<Fault::fence_error>, Reach::nothing}},
       {"fence-lie", {mark<Fault::fence_lie>, Reach::nothing}},
       {"fence-unanswered", {mark<Fault::fence_unanswered>, Reach::nothing}},

@@ -43,6 +43,8 @@ enum class Fault : std::uint8_t {
   agent_missing,
   agent_exit,  ///< The subject is ACTION:RESOURCE, and the value is the exit code.
   agent_slow,
+  monitor_slow,
+  agent_score,  ///< The value is the score that the promotable resource sets in either role.
   link_down,
   storage_missing,
   service_fragile,

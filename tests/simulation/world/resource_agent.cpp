@@ -27,10 +27,12 @@ void publish_score(World& world, Node& node, AgentContext& context, const std::s
 
 void publish_state(World& world, Node& node, AgentContext& context, const std::string& instance) {
   const auto service = node.services.find(instance);
-  publish_score(world, node, context, instance,
-                service == node.services.end()
-                    ? std::nullopt
-                    : std::optional(service->second.promoted ? "1000" : "10"));
+  std::optional<std::string> score;
+  if (service != node.services.end()) {
+    score = std::to_string(node.value_of(Fault::agent_score, primitive_of(instance))
+                               .value_or(service->second.promoted ? 1000 : 10));
+  }
+  publish_score(world, node, context, instance, score);
 }
 
 /// Like the pgsql agent, this one rules its node out as a demotion begins.
@@ -110,6 +112,9 @@ void complete_action(World& world, Node& node, AgentContext& context,
     migrate(world, node, request);
   }
   world.update_guests();
+  if (request.action == "start" && world.scenario.has("silent-starts")) {
+    return;
+  }
   (request.action == "notify" ? refresh_attribute : publish_state)(world, node, context, resource);
 }
 
@@ -149,10 +154,8 @@ AgentRun run_agent(World& world, Node& node, AgentContext& context,
   const bool changes = request.action != "monitor" && request.action != "notify";
   Duration took = world.random.milliseconds(
       5, world.scenario.number(changes ? "action-time" : "check-time", 80));
-  if (request.action != "monitor") {
-    took =
-        Duration{node.value_of(Fault::agent_slow, primitive_of(resource)).value_or(took.count())};
-  }
+  const Fault slowness = request.action == "monitor" ? Fault::monitor_slow : Fault::agent_slow;
+  took = Duration{node.value_of(slowness, primitive_of(resource)).value_or(took.count())};
   if (request.action == "start" && node.suffers(Fault::storage_missing, primitive_of(resource))) {
     AgentRun run(model::kOcfErrInstalled, took);
     run.outcome.failure_kind = model::FailureKind::outage;

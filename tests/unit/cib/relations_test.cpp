@@ -8,13 +8,13 @@
 namespace mainstay::cib {
 namespace {
 
-/// Those of A to E that are relatives of `resource`.
-std::string relatives_of(const std::string& resource, const test::Cib& cib) {
+/// Those of A to E that are ordered with `resource`.
+std::string neighbors_of(const std::string& resource, const test::Cib& cib) {
   const Relations relations(cib.document());
-  const Relations::Relatives relatives(relations, {resource});
+  const Relations::Neighbors neighbors(relations, resource);
   std::string found;
   for (const char* name : {"A", "B", "C", "D", "E"}) {
-    found += relatives.contains(name) ? name : "";
+    found += neighbors.contains(name) ? name : "";
   }
   return found;
 }
@@ -32,12 +32,29 @@ TEST(Relations, FollowGroupsAndConstraintsButNotToSiblings) {
                                 test::group("G", {test::primitive("A"), test::primitive("B")})),
                     test::primitive("C"), test::primitive("D"), test::primitive("E")},
       .constraints = {test::order("o", "K", "C"), test::colocation("c", "D", "K")}};
-  EXPECT_EQ(relatives_of("A:1", cib), "ABCD");
-  EXPECT_EQ(relatives_of("C", cib), "ABC");
-  EXPECT_EQ(relatives_of("E", cib), "");
+  EXPECT_EQ(neighbors_of("A:1", cib), "ABC");
+  EXPECT_EQ(neighbors_of("C", cib), "ABC");
+  EXPECT_EQ(neighbors_of("E", cib), "");
   const Relations relations(cib.document());
-  EXPECT_EQ(relations.component_of("C"), relations.component_of("D"));
-  EXPECT_FALSE(relations.component_of("E"));
+  EXPECT_EQ(relations.set_of("C"), relations.set_of("D"));
+  EXPECT_EQ(relations.set_of("E:1"), "E");
+}
+
+TEST(Relations, IgnoreTagsAndTemplatesThatNoConstraintNames) {
+  test::Cib cib{
+      .resources = {test::Element("template", {{"id", "P"}, {"class", "ocf"}, {"type", "t"}}),
+                    test::primitive("A").with({{"template", "P"}}),
+                    test::primitive("B").with({{"template", "P"}}), test::primitive("C"),
+                    test::primitive("D")},
+      .sections = {test::Element("tags", {}, {test::tag("T", {"B", "C"})})}};
+  const auto are_related = [&cib](const char* one, const char* other) {
+    const Relations relations(cib.document());
+    return relations.set_of(one) == relations.set_of(other);
+  };
+  EXPECT_FALSE(are_related("A", "B"));
+  EXPECT_FALSE(are_related("B", "C"));
+  cib.constraints = {test::order("o", "T", "D"), test::colocation("c", "D", "P")};
+  EXPECT_TRUE(are_related("A", "C"));
 }
 
 TEST(Relations, FollowSetsAndTags) {
@@ -48,8 +65,8 @@ TEST(Relations, FollowSetsAndTags) {
           "rsc_order", {{"id", "o"}},
           {set_of("s1", "A", "B", "false"), set_of("s2", "C", "T", "true")})},
       .sections = {test::Element("tags", {}, {test::tag("T", {"D", "E"})})}};
-  EXPECT_EQ(relatives_of("A", cib), "ACDE");
-  EXPECT_EQ(relatives_of("E", cib), "ABCE");
+  EXPECT_EQ(neighbors_of("A", cib), "ACDE");
+  EXPECT_EQ(neighbors_of("E", cib), "ABCE");
 }
 
 TEST(Relations, KnowThePartsOfABundle) {
@@ -57,7 +74,7 @@ TEST(Relations, KnowThePartsOfABundle) {
                              {test::Element("podman", {{"image", "i"}}), test::primitive("B")});
   const test::Cib cib{.resources = {test::primitive("A"), bundle},
                       .constraints = {test::order("o", "A", "box")}};
-  EXPECT_EQ(relatives_of("box-podman-0", cib), "AB");
+  EXPECT_EQ(neighbors_of("box-podman-0", cib), "AB");
 }
 
 }  // namespace

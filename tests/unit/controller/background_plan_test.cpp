@@ -8,24 +8,23 @@
 namespace mainstay::controller {
 namespace {
 
-/// The outcome of an empty plan that has missed this result of a probe.
-BackgroundPlan::Outcome after_missed_probe(int rc) {
+/// An empty plan that has missed this result of a probe.
+BackgroundPlan after_missed_probe(int rc) {
   OperationResult result;
   result.action.key = "1:1:7:dc";
   result.action.resource = "A";
-  result.action.task = "monitor";
+  result.action.task = Task::monitor;
   result.rc = rc;
-  BackgroundPlan plan([](Reasons&) { return Result<Transition>(Transition()); },
-                      {{result.action.key, result.action}});
-  plan.missed(result);
-  plan.job()();
-  return plan.take();
+  BackgroundPlan plan([](Reasons&) { return Result<planner::Plan>(planner::Plan()); },
+                      {result.action.key});
+  plan.missed_surprise(result);
+  return plan;
 }
 
 TEST(BackgroundPlan, AMissedFailureIsUrgentButAResourceThatWasFoundActiveIsNot) {
-  EXPECT_TRUE(after_missed_probe(model::kOcfErrGeneric).is_urgent);
-  EXPECT_TRUE(after_missed_probe(model::kOcfOk).is_superseded);
-  EXPECT_FALSE(after_missed_probe(model::kOcfOk).is_urgent);
+  EXPECT_TRUE(after_missed_probe(model::kOcfErrGeneric).is_urgent());
+  EXPECT_TRUE(after_missed_probe(model::kOcfOk).is_superseded());
+  EXPECT_FALSE(after_missed_probe(model::kOcfOk).is_urgent());
 }
 
 }  // namespace

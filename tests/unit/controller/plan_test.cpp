@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Transitions that the real scheduler computes from a replica while actions or probes are pending.
-#include "core/controller/transition/plan.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -11,7 +9,11 @@
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
 #include "core/controller/replica/replica.h"
+#include "core/controller/transition/dispatched.h"
+#include "core/controller/transition/scheduler.h"
+#include "core/controller/transition/transitions.h"
 #include "core/model/operation_codes.h"
+#include "core/planner/planner.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay::controller {
@@ -64,14 +66,21 @@ class Planning : public ::testing::Test {
     publish_facts();
   }
 
-  /// Computes a transition, and returns the actions that begin.
+  /// Aborts the transitions, computes another, and returns the actions that begin.
   Texts plan() {
-    std::set<std::string> lost;
+    transitions_.abort();
+    return plan_idle_sets();
+  }
+  Texts plan_idle_sets() {
+    planner::Situation situation{.unfinished =
+                                     transitions_.hand_over(replica_.in_flight(), {}, former_)};
     for (const auto& [id, member] : replica_.nodes().lost()) {
-      lost.insert(member.name);
+      situation.without_executor.insert(member.name);
     }
-    transition_ = *make_plan(real_planner(), replica_.document(), replica_.in_flight(), lost, {},
-                             {}, former_);
+    const auto schedule = [](const cib::Document& input) { return real_scheduler()(input, {}); };
+    const cib::Document& document = replica_.document();
+    transitions_.add(
+        {planner::make_plan(*schedule(document), document, situation, schedule), ++plans_, "dc"});
     return dispatch();
   }
   /// Ends one action, and returns the actions that begin then.
@@ -86,7 +95,11 @@ class Planning : public ::testing::Test {
     result.call_id = ++calls_;
     result.rc = run(result.action);
     replica_.apply(result, {});
-    return transition_.finish(result) ? dispatch() : plan();
+    if (!is_expected(result)) {
+      return plan();
+    }
+    transitions_.finish(result.action.key, true);
+    return transitions_.newest()->needs_next_plan() ? plan_idle_sets() : dispatch();
   }
   /// Returns all actions that change a state until the cluster is idle.
   Texts settle() {
@@ -108,19 +121,12 @@ class Planning : public ::testing::Test {
   Texts dispatch() {
     Texts begun;
     RunActions actions;
-    const auto name = [this](const model::GraphAction& action) {
-      return formatted("{}:1:{}:dc", ++calls_, action.expected_rc);
-    };
-    for (const auto& [action, key] : transition_.take_ready(ActionBudget(99, 99, {}), name)) {
-      begun.push_back(describe(*action));
-      actions.actions.push_back({.key = key,
-                                 .node = action->node,
-                                 .resource = action->resource,
-                                 .task = action->task,
-                                 .agent = action->agent,
-                                 .on_fail = {},
-                                 .parameters = action->parameters,
-                                 .meta = action->meta});
+    ActionBudget budget(99, 99, {});
+    for (Transition& transition : transitions_) {
+      for (const auto& [action, key] : transition.take_ready(budget)) {
+        begun.push_back(describe(*action));
+        actions.actions.push_back(as_dispatched(*action, key, kLevel));
+      }
     }
     replica_.apply(actions, {});
     return begun;
@@ -129,14 +135,15 @@ class Planning : public ::testing::Test {
     int& state =
         states_.try_emplace(action.resource + action.node, model::kOcfNotRunning).first->second;
     if (changes_state(action.task)) {
-      state = action.task == "stop"      ? model::kOcfNotRunning
-              : action.task == "promote" ? model::kOcfRunningPromoted
-                                         : model::kOcfOk;
+      state = action.task == Task::stop      ? model::kOcfNotRunning
+              : action.task == Task::promote ? model::kOcfRunningPromoted
+                                             : model::kOcfOk;
     }
     return is_probe(action) ? state : model::kOcfOk;
   }
 
-  Transition transition_;
+  Transitions transitions_;
+  std::uint64_t plans_ = 0;
   FormerRelations former_;
   std::map<std::string, int> states_;  ///< the result of a probe, by resource and node
   int calls_ = 0;
@@ -186,7 +193,7 @@ INSTANTIATE_TEST_SUITE_P(
                                             test::primitive("Renamed").params({{"size", "1"}})})},
                       test::Elements{test::primitive("Fs"), database("1")}));
 
-TEST_F(Planning, AResourceDoesNotWaitForASiblingsAction) {
+TEST_F(Planning, AResourceWaitsForTheActionOfASibling) {
   start({test::primitive("Fs"), database("1"), test::primitive("Web")},
         {test::order("a", "Fs", "Db"), test::order("b", "Fs", "Web"), on("Db", "node1"),
          on("Web", "node2")});
@@ -196,7 +203,8 @@ TEST_F(Planning, AResourceDoesNotWaitForASiblingsAction) {
   cib_.resources = {test::primitive("Fs"), database("3"),
                     test::primitive("Web").meta({{"target-role", "Stopped"}})};
   configure();
-  EXPECT_THAT(plan(), ElementsAre("stop Web on node2"));
+  EXPECT_THAT(plan(), IsEmpty());
+  EXPECT_THAT(complete("stop Db on node1"), Contains("stop Web on node2"));
 }
 
 TEST_F(Planning, AnOptionalOrderHoldsWhileTheDemotionRuns) {
@@ -332,137 +340,30 @@ TEST_F(Planning, AnUnwantedPromotionRestartsNoDependent) {
               ElementsAre("promote Db on node1", "demote Db on node1", "promote Db on node2"));
 }
 
-TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
-  auto document = test::Cib{
-      .epoch = 1,
-      .quorate = true,
-      .properties = {{"stonith-enabled", "false"}},
-      .nodes = test::nodes(1),
-      .resources = {test::primitive("A"),
-                    test::clone("DB-clone", test::primitive("DB")).meta({{"promotable", "true"}})},
-      .constraints = {test::order("after", "DB-clone", "A", "promote", "start")},
-      .status = {test::node_state(
-          1)}}.document();
-  cib::set_transient_attribute(document, "node1", "master-DB", "10");
-  const model::AgentName agent{"ocf", "heartbeat", "Dummy"};
-  for (const auto& [resource, task] : {std::pair("A", "stop"), std::pair("DB", "promote")}) {
-    cib::OperationRecord record;
-    record.node = "node1";
-    record.resource = resource;
-    record.agent = agent;
-    record.operation = task;
-    record.rc = 0;
-    record.call_id = 1;
-    record.transition_key = "1:1:0:" + std::string(36, '0');
-    cib::record_operation(document, record);
-  }
-  const auto ready = [&](const InFlight& in_flight) {
-    auto plan = make_plan(real_planner(), document, in_flight, {}, {}, {});
-    Texts names;
-    plan->take_ready(ActionBudget(9, 9, in_flight), [&](const model::GraphAction& action) {
-      return names.emplace_back(describe(action));
-    });
-    return names;
-  };
-  DispatchedAction demote;
-  demote.key = "k";
-  demote.node = "node1";
-  demote.resource = "DB";
-  demote.task = "demote";
-  demote.agent = agent;
-  EXPECT_THAT(ready({}), Contains("start A on node1"));
-  EXPECT_THAT(ready({{"k", demote}}), Not(Contains("start A on node1")));
+TEST_F(Planning, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
+  start({promotable(), test::primitive("Web").meta({{"target-role", "Stopped"}})},
+        {test::order("after", "Db-clone", "Web", "promote", "start")});
+  set("node1", "master-Db", "100");
+  settle();
+  set("node1", "master-Db", "-INFINITY");
+  ASSERT_THAT(plan(), ElementsAre("demote Db on node1"));
+  set("node1", "master-Db", "100");
+  cib_.resources[1] = test::primitive("Web");
+  configure();
+  EXPECT_THAT(plan(), IsEmpty());
+  EXPECT_THAT(complete("demote Db on node1"), ElementsAre("promote Db on node1"));
 }
 
-/// The transition of a scheduler that always returns these actions.
-Transition transition_of(std::vector<model::GraphAction> actions, const InFlight& in_flight = {}) {
-  model::TransitionGraph graph;
-  graph.actions = std::move(actions);
-  const Planner planner = [&](const cib::Document&, LocalTime) { return graph; };
-  return *make_plan(planner, test::Cib{}.document(), in_flight, {}, {}, {});
-}
-
-model::GraphAction planned(int id, const char* task, const char* resource, const char* node) {
-  model::GraphAction action;
-  action.id = id;
-  action.task = task;
-  action.resource = resource;
-  action.node = node;
-  action.agent = {"ocf", "heartbeat", "Dummy"};
-  return action;
-}
-
-DispatchedAction pending(const char* task, const char* resource, const char* node) {
-  DispatchedAction action;
-  action.key = "pending";
-  action.task = task;
-  action.resource = resource;
-  action.node = node;
-  action.agent = {"ocf", "heartbeat", "Dummy"};
-  return action;
-}
-
-Texts ready_tasks(Transition& transition) {
-  Texts tasks;
-  transition.take_ready(ActionBudget(9, 9, {}), [&](const model::GraphAction& action) {
-    return tasks.emplace_back(action.task + " " + action.resource);
-  });
-  return tasks;
-}
-
-TEST(Plan, DoesNotRepeatAMonitorInARestartedGuestThatTheResourceHasLeft) {
-  model::GraphAction connect = planned(2, "start", "guest", "node1");
-  connect.agent = {"ocf", "pacemaker", "remote"};
-  connect.meta["container"] = "machine";
-  model::GraphAction monitor = planned(3, "monitor", "A", "guest");
-  monitor.interval = Duration{10'000};
-
-  Transition restart = transition_of({planned(1, "start", "machine", "node1"), connect, monitor});
-  EXPECT_THAT(ready_tasks(restart), UnorderedElementsAre("start machine", "start guest"));
-  Transition reconnect = transition_of({connect, monitor});
-  EXPECT_THAT(ready_tasks(reconnect), UnorderedElementsAre("start guest", "monitor A"));
-}
-
-TEST(Plan, IsComputedAgainAfterTheDemotionThatHeldAnotherOfTheSameInstance) {
-  OperationResult result;
-  result.action = pending("demote", "DB:0", "node1");
-  EXPECT_TRUE(
-      transition_of({planned(1, "demote", "DB:0", "node1")}, {{result.action.key, result.action}})
-          .finish(result));
-
-  Transition transition =
-      transition_of({planned(1, "demote", "DB:0", "node1"), planned(2, "demote", "DB:0", "node2")},
-                    {{result.action.key, result.action}});
-  EXPECT_THAT(ready_tasks(transition), IsEmpty());
-  EXPECT_FALSE(transition.finish(result));
-}
-
-TEST(Plan, AssumesThatAResourceWasNotOnTheTargetOfItsLiveMigration) {
-  const test::Cib cib{.nodes = test::nodes(2), .resources = {test::primitive("A")}};
-  Replica replica(cib.document());
-  replica.admit({{1, {"node1", "s"}}, {2, {"node2", "s"}}}, {1, 2}, kLevel, {});
-  const std::vector<model::Node> nodes{{1, "node1"}, {2, "node2"}};
-  ASSERT_TRUE(replica.apply(QuorumInfo{1, true, nodes, nodes}, {}));
-  std::string exit_code;
-  std::string digest;
-  const Planner planner = [&](const cib::Document& input, LocalTime) {
-    const pugi::xml_node probe =
-        input.root()
-            .select_node("//node_state[@uname='node2']//lrm_rsc_op[@operation='monitor']")
-            .node();
-    exit_code = probe.attribute("rc-code").value();
-    digest = probe.attribute("op-digest").value();
-    return model::TransitionGraph{};
-  };
-  DispatchedAction arrival = pending("migrate_from", "A", "node2");
-  ASSERT_TRUE(make_plan(planner, replica.document(), {{arrival.key, arrival}}, {}, {}, {}));
-  EXPECT_EQ(exit_code, std::to_string(model::kOcfNotRunning));
-
-  // With the digest of other parameters, the scheduler would restart the resource.
-  const std::string without_parameters = digest;
-  arrival.parameters = {{"size", "1"}};
-  ASSERT_TRUE(make_plan(planner, replica.document(), {{arrival.key, arrival}}, {}, {}, {}));
-  EXPECT_NE(digest, without_parameters);
+TEST_F(Planning, ThePlanForAnIdleSetLeavesTheOtherTransitionsAlone) {
+  start({test::group("G", {test::primitive("Fs"), test::primitive("Web")}), database("1")},
+        {on("G", "node1"), on("Db", "node1")});
+  cib_.resources[1] = database("2");
+  configure();
+  ASSERT_THAT(plan(), ElementsAre("stop Db on node1"));
+  set("node1", "standby", "on");
+  ASSERT_THAT(plan(), ElementsAre("stop Web on node1"));
+  EXPECT_THAT(complete("stop Db on node1"), ElementsAre("start Db on node2"));
+  EXPECT_THAT(complete("stop Web on node1"), ElementsAre("stop Fs on node1"));
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ class RemoteReplica : public ::testing::Test {
   void run(const std::string& task, const std::string& resource, const std::string& node,
            const model::Values& meta = {}) {
     DispatchedAction action;
-    action.key = action.task = task;
+    action.task = action.key = task;
     action.node = node;
     action.resource = resource;
     action.agent = {"ocf", "pacemaker", resource == "far" ? "remote" : "Dummy"};

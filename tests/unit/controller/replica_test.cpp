@@ -86,7 +86,7 @@ TEST(Replica, AReportedResultKeepsItsAgentButNotItsTask) {
   result.action.agent.type = "Former";
   const std::string report = encode(Envelope{"session", {}, result});
   const auto checked = std::get<OperationResult>(checked_report(replica, "node1", report).value());
-  EXPECT_EQ(checked.action.task, "stop");
+  EXPECT_EQ(checked.action.task.name(), "stop");
   EXPECT_EQ(checked.action.agent.type, "Former");
   EXPECT_FALSE(checked_report(replica, "node2", report));
 }

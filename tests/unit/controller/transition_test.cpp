@@ -4,6 +4,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/controller/transition/dispatched.h"
+#include "core/planner/planner.h"
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::controller {
 namespace {
 
@@ -33,12 +37,21 @@ DispatchedAction running(const std::string& task, const std::string& resource) {
   return action;
 }
 
+Transition transition_of(std::vector<GraphAction> actions, const planner::Situation& situation = {},
+                         const test::Cib& cib = {}) {
+  model::TransitionGraph graph;
+  graph.actions = std::move(actions);
+  return {planner::make_plan(std::move(graph), cib.document(), situation, nullptr), 1, "dc"};
+}
+
+planner::Situation during(const DispatchedAction& action) {
+  return {.unfinished = {{.key = action.key, .action = as_planned(action)}}};
+}
+
 std::vector<std::string> take(Transition& transition,
                               ActionBudget budget = ActionBudget(100, 100, {})) {
   std::vector<std::string> names;
-  for (const auto& dispatch :
-       transition.take_ready(std::move(budget),
-                             [](const GraphAction& action) { return std::to_string(action.id); })) {
+  for (const auto& dispatch : transition.take_ready(budget)) {
     names.push_back(describe(*dispatch.action));
   }
   return names;
@@ -51,14 +64,10 @@ TEST(Transition, LimitsTheLiveMigrationsOfSourceAndTarget) {
     action.meta = {{"migrate_source", source}, {"migrate_target", target}};
     return action;
   };
-  Transition transition(
-      {.actions = {migration(1, "A", "node1", "node2"), migration(2, "B", "node1", "node3"),
-                   migration(3, "C", "node3", "node2"), migration(4, "D", "node3", "node4"),
-                   graph_action(5, "start", "E")},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      {});
+  Transition transition =
+      transition_of({migration(1, "A", "node1", "node2"), migration(2, "B", "node1", "node3"),
+                     migration(3, "C", "node3", "node2"), migration(4, "D", "node3", "node4"),
+                     graph_action(5, "start", "E")});
   EXPECT_THAT(take(transition, ActionBudget(100, 100, {}, 1)),
               ElementsAre("migrate_to A on node1", "migrate_to D on node3", "start E on node1"));
   DispatchedAction arriving = running("migrate_from", "A");
@@ -71,47 +80,26 @@ TEST(Transition, LimitsTheLiveMigrationsOfSourceAndTarget) {
 TEST(Transition, RunsFewerActionsOnARestrictedNode) {
   GraphAction elsewhere = graph_action(4, "start", "D");
   elsewhere.node = "node2";
-  Transition transition({.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B"),
-                                     graph_action(3, "start", "C"), elsewhere},
-                         .decisions = {},
-                         .warnings = {},
-                         .recheck_at = {}},
-                        {});
+  Transition transition =
+      transition_of({graph_action(1, "start", "A"), graph_action(2, "start", "B"),
+                     graph_action(3, "start", "C"), elsewhere});
   ActionBudget budget(100, 100, {{"k", running("stop", "E")}});
   budget.restrict("node1", 2);
   EXPECT_THAT(take(transition, budget), ElementsAre("start A on node1", "start D on node2"));
 }
 
 TEST(Transition, HandsOutWhatIsReadyAndOnlyThat) {
-  Transition transition(
-      {.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B", {1}),
-                   graph_action(3, "start", "C")},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      {});
+  Transition transition =
+      transition_of({graph_action(1, "start", "A"), graph_action(2, "start", "B", {1}),
+                     graph_action(3, "start", "C")});
   EXPECT_THAT(take(transition), ElementsAre("start A on node1", "start C on node1"));
   EXPECT_THAT(take(transition), IsEmpty());
-  transition.finish("1", true);
+  transition.finish("1:1:0:dc", true);
   EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
-  transition.finish("2", true);
+  transition.finish("2:1:0:dc", true);
   EXPECT_FALSE(transition.ended());
-  transition.finish("3", true);
+  transition.finish("3:1:0:dc", true);
   EXPECT_TRUE(transition.ended());
-}
-
-TEST(Transition, CanHandOutAllButStartsAndPromotions) {
-  Transition transition({.actions = {graph_action(1, "start", "A"), graph_action(2, "promote", "B"),
-                                     graph_action(3, "stop", "C")},
-                         .decisions = {},
-                         .warnings = {},
-                         .recheck_at = {}},
-                        {});
-  const auto taken = transition.take_ready(
-      ActionBudget(9, 9, {}), [](const GraphAction& action) { return action.resource; },
-      Transition::Only::no_starts);
-  ASSERT_EQ(taken.size(), 1U);
-  EXPECT_EQ(taken[0].key, "C");
 }
 
 TEST(Transition, AGuestCountsAsFencedOnlyAfterTheProbes) {
@@ -119,40 +107,29 @@ TEST(Transition, AGuestCountsAsFencedOnlyAfterTheProbes) {
   fencing.kind = ActionKind::pseudo;
   fencing.node = "guest";
   fencing.meta["stonith_action"] = "off";
-  Transition transition(
-      {.actions = {graph_action(1, "monitor", "VM"), fencing, graph_action(3, "start", "A", {2})},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      {});
+  Transition transition =
+      transition_of({graph_action(1, "monitor", "VM"), fencing, graph_action(3, "start", "A", {2})},
+                    {}, {.resources = {test::primitive("VM").meta({{"remote-node", "guest"}})}});
   EXPECT_THAT(take(transition), ElementsAre(HasSubstr("VM")));
-  transition.finish("1", true);
+  transition.finish("1:1:0:dc", true);
   EXPECT_THAT(take(transition), ElementsAre("start A on node1"));
 }
 
 TEST(Transition, AFailureHoldsBackWhatWaitsForIt) {
-  Transition transition(
-      {.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B", {1})},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      {});
+  Transition transition =
+      transition_of({graph_action(1, "start", "A"), graph_action(2, "start", "B", {1})});
   take(transition);
-  transition.finish("1", false);
+  transition.finish("1:1:0:dc", false);
   EXPECT_THAT(take(transition), IsEmpty());
   EXPECT_TRUE(transition.ended());
 }
 
 TEST(Transition, NamesTheActionsThatALoopBlocks) {
-  Transition transition(
-      {.actions = {graph_action(1, "stop", "A", {2}), graph_action(2, "stop", "B", {1}),
-                   graph_action(3, "start", "B", {2}), graph_action(4, "start", "C")},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      {});
+  Transition transition =
+      transition_of({graph_action(1, "stop", "A", {2}), graph_action(2, "stop", "B", {1}),
+                     graph_action(3, "start", "B", {2}), graph_action(4, "start", "C")});
   EXPECT_THAT(take(transition), ElementsAre("start C on node1"));
-  EXPECT_THAT(transition.blocked(),
+  EXPECT_THAT(transition.plan().blocked,
               ElementsAre("the order of some actions forms a loop; this blocks: stop A on node1, "
                           "stop B on node1, start B on node1"));
 }
@@ -160,89 +137,11 @@ TEST(Transition, NamesTheActionsThatALoopBlocks) {
 TEST(Transition, PseudoActionsCompleteByThemselves) {
   GraphAction barrier = graph_action(2, "all_stopped", "", {1});
   barrier.kind = ActionKind::pseudo;
-  Transition transition(
-      {.actions = {graph_action(1, "stop", "A"), barrier, graph_action(3, "start", "B", {2})},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      {});
+  Transition transition =
+      transition_of({graph_action(1, "stop", "A"), barrier, graph_action(3, "start", "B", {2})});
   take(transition);
-  transition.finish("1", true);
+  transition.finish("1:1:0:dc", true);
   EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
-}
-
-TEST(Transition, WhatIsInFlightAndWantedIsAdopted) {
-  const InFlight in_flight{{"k", running("start", "A")}};
-  Transition transition(
-      {.actions = {graph_action(1, "start", "A"), graph_action(2, "start", "B", {1})},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      in_flight);
-  EXPECT_THAT(take(transition), IsEmpty());
-  ASSERT_NE(transition.action_of("k"), nullptr);
-  transition.finish("k", true);
-  EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
-}
-
-TEST(Transition, WhatRunsAlreadyIsNotAnnouncedAgain) {
-  GraphAction notice = graph_action(1, "notify", "DB:1");
-  notice.meta = {{"notify_type", "pre"}, {"notify_operation", "promote"}};
-  const std::vector<GraphAction> actions{notice, graph_action(2, "promote", "DB:0", {1}),
-                                         graph_action(3, "start", "B", {2})};
-  const model::TransitionGraph graph{
-      .actions = actions, .decisions = {}, .warnings = {}, .recheck_at = {}};
-  Transition begun(graph, {{"k", running("promote", "DB:0")}});
-  EXPECT_THAT(take(begun), IsEmpty());
-  begun.finish("k", true);
-  EXPECT_THAT(take(begun), ElementsAre("start B on node1"));
-  Transition fresh(graph, {});
-  EXPECT_THAT(take(fresh), ElementsAre("notify DB:1 on node1"));
-}
-
-TEST(Transition, WhatIsInFlightAndUnwantedHoldsItsResourceOnly) {
-  const InFlight in_flight{{"k", running("start", "A")}};
-  Transition transition({.actions = {graph_action(1, "stop", "A"), graph_action(2, "start", "B")},
-                         .decisions = {},
-                         .warnings = {},
-                         .recheck_at = {}},
-                        in_flight);
-  EXPECT_THAT(transition.unwanted(), ElementsAre("k"));
-  EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
-}
-
-TEST(Transition, AnUnwantedDemotionHoldsThePromotionOfOtherInstances) {
-  Transition transition({.actions = {graph_action(1, "promote", "DB:1")},
-                         .decisions = {},
-                         .warnings = {},
-                         .recheck_at = {}},
-                        {{"k", running("demote", "DB:0")}});
-  EXPECT_THAT(take(transition), IsEmpty());
-}
-
-TEST(Transition, AStartInFlightIsNotTheOneAfterAStop) {
-  const InFlight in_flight{{"k", running("start", "A")}};
-  Transition transition(
-      {.actions = {graph_action(1, "stop", "A"), graph_action(2, "start", "A", {1}),
-                   graph_action(3, "monitor", "A", {2})},
-       .decisions = {},
-       .warnings = {},
-       .recheck_at = {}},
-      in_flight);
-  EXPECT_EQ(transition.action_of("k"), nullptr);
-  transition.finish("k", true);
-  EXPECT_THAT(take(transition), IsEmpty()) << "the next plan knows that it runs";
-}
-
-TEST(Transition, OtherParametersAreOtherWork) {
-  DispatchedAction start = running("start", "A");
-  start.parameters = {{"ip", "10.0.0.1"}};
-  Transition transition({.actions = {graph_action(1, "start", "A")},
-                         .decisions = {},
-                         .warnings = {},
-                         .recheck_at = {}},
-                        {{"k", start}});
-  EXPECT_THAT(transition.unwanted(), ElementsAre("k"));
 }
 
 TEST(Transition, AFenceIsSaidToBlockWhatWaitsForIt) {
@@ -250,16 +149,13 @@ TEST(Transition, AFenceIsSaidToBlockWhatWaitsForIt) {
   fence.kind = ActionKind::fence;
   fence.node = "node2";
   fence.reason = {model::Reason::Kind::node_left};
-  Transition transition({.actions = {fence, graph_action(2, "start", "VIP", {1})},
-                         .decisions = {},
-                         .warnings = {},
-                         .recheck_at = {}},
-                        {});
+  Transition transition = transition_of({fence, graph_action(2, "start", "VIP", {1})},
+                                        {.fencings = {.possible = false}});
   EXPECT_THAT(take(transition), IsEmpty());
   EXPECT_TRUE(transition.ended());
-  ASSERT_EQ(transition.blocked().size(), 1U);
-  EXPECT_THAT(transition.blocked().front(), HasSubstr("node2 must be fenced"));
-  EXPECT_THAT(transition.blocked().front(), HasSubstr("start VIP on node1"));
+  ASSERT_EQ(transition.plan().blocked.size(), 1U);
+  EXPECT_THAT(transition.plan().blocked.front(), HasSubstr("node2 must be fenced"));
+  EXPECT_THAT(transition.plan().blocked.front(), HasSubstr("start VIP on node1"));
 }
 
 TEST(Transition, AChainOfBarriersIsPassedInOneStep) {
@@ -271,9 +167,9 @@ TEST(Transition, AChainOfBarriersIsPassedInOneStep) {
     graph.actions.back().kind = ActionKind::pseudo;
   }
   graph.actions.push_back(graph_action(kLength, "start", "B", {kLength - 1}));
-  Transition transition(std::move(graph), {});
+  Transition transition = transition_of(std::move(graph.actions));
   take(transition);
-  transition.finish("0", true);
+  transition.finish("0:1:0:dc", true);
   EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
 }
 
@@ -282,8 +178,7 @@ TEST(Transition, TheMostUrgentGoesFirstAndRoomIsPerNode) {
                                    graph_action(3, "start", "C"), graph_action(4, "start", "D")};
   actions[1].priority = 5;
   actions[3].node = "node2";
-  Transition transition({.actions = actions, .decisions = {}, .warnings = {}, .recheck_at = {}},
-                        {});
+  Transition transition = transition_of(actions);
   const InFlight busy{{"k", running("start", "X")}};
   EXPECT_THAT(take(transition, ActionBudget(100, 2, busy)),
               ElementsAre("start B on node1", "start D on node2"));
@@ -298,15 +193,9 @@ TEST(Transition, OfManyThatWaitForACauseTheFirstAreNamed) {
   for (int id = 2; id < 32; ++id) {
     actions.push_back(graph_action(id, "start", "B" + std::to_string(id), {1}));
   }
-  const Transition transition(
-      {.actions = actions, .decisions = {}, .warnings = {}, .recheck_at = {}}, {});
-  ASSERT_EQ(transition.blocked().size(), 1U);
-  EXPECT_THAT(transition.blocked().front(), HasSubstr("start B21 on node1 and 10 more"));
-}
-
-Transition transition_of(std::vector<GraphAction> actions, const InFlight& in_flight = {}) {
-  return {{.actions = std::move(actions), .decisions = {}, .warnings = {}, .recheck_at = {}},
-          in_flight};
+  const Transition transition = transition_of(actions);
+  ASSERT_EQ(transition.plan().blocked.size(), 1U);
+  EXPECT_THAT(transition.plan().blocked.front(), HasSubstr("start B21 on node1 and 10 more"));
 }
 
 TEST(Transition, PromotesAndShutsDownOnlyAfterTheProbes) {
@@ -314,20 +203,60 @@ TEST(Transition, PromotesAndShutsDownOnlyAfterTheProbes) {
       transition_of({graph_action(1, "monitor", "DB:1"), graph_action(2, "promote", "DB:0"),
                      graph_action(3, "promote", "Other"), graph_action(4, "do_shutdown", "")});
   EXPECT_THAT(take(transition), ElementsAre("probe DB:1 on node1", "promote Other on node1"));
-  transition.finish("1", true);
+  transition.finish("1:1:0:dc", true);
   EXPECT_THAT(take(transition), ElementsAre("promote DB:0 on node1", "do_shutdown on node1"));
+}
+
+TEST(Transition, LeavesOutABusySetAndAsksForAPlanWhenItIsIdle) {
+  const DispatchedAction earlier = running("demote", "DB:0");
+  Transition transition = transition_of(
+      {graph_action(1, "promote", "DB:1"), graph_action(2, "start", "B")}, during(earlier));
+  EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
+  EXPECT_THAT(transition.waits(),
+              ElementsAre("promote DB:1 on node1 waits for demote DB:0 on node1: related resources "
+                          "run one transition at a time"));
+  EXPECT_FALSE(transition.needs_next_plan());
+  transition.finish(earlier.key, true);
+  EXPECT_THAT(take(transition), IsEmpty());
+  EXPECT_THAT(transition.waits(), IsEmpty());
+  EXPECT_TRUE(transition.needs_next_plan());
 }
 
 TEST(Transition, KeepsTheTargetOfARunningMigration) {
   DispatchedAction migration = running("migrate_to", "VM");
-  migration.meta["migrate_target"] = "node2";
-  GraphAction elsewhere = graph_action(1, "migrate_to", "VM");
-  elsewhere.meta["migrate_target"] = "node3";
+  migration.meta = {{"migrate_source", "node1"}, {"migrate_target", "node2"}};
   GraphAction shutdown = graph_action(2, "do_shutdown", "");
   shutdown.node = "node2";
-  Transition transition = transition_of({elsewhere, shutdown}, {{migration.key, migration}});
-  EXPECT_THAT(transition.unwanted(), ElementsAre(migration.key));
+  Transition transition = transition_of({shutdown}, during(migration));
   EXPECT_THAT(take(transition), IsEmpty());
+}
+
+TEST(Transition, DoesNotRepeatAMonitorInARestartedGuestThatTheResourceHasLeft) {
+  GraphAction connect = graph_action(2, "start", "guest");
+  connect.agent = {"ocf", "pacemaker", "remote"};
+  connect.meta["container"] = "machine";
+  GraphAction monitor = graph_action(3, "monitor", "A");
+  monitor.node = "guest";
+  monitor.interval = Duration{10'000};
+  Transition restart = transition_of({graph_action(1, "start", "machine"), connect, monitor});
+  EXPECT_THAT(take(restart), ElementsAre("start machine on node1", "start guest on node1"));
+  Transition reconnect = transition_of({connect, monitor});
+  EXPECT_THAT(take(reconnect), ElementsAre("start guest on node1", "monitor A on guest"));
+}
+
+TEST(Transition, OwesANotificationOnceAllItsActionsHaveBegun) {
+  GraphAction news = graph_action(3, "notify", "DB", {1, 2});
+  news.meta = {{"notify_type", "post"}, {"notify_operation", "start"}};
+  Transition transition =
+      transition_of({graph_action(1, "start", "DB"), graph_action(2, "start", "DB"), news});
+  take(transition, ActionBudget(1, 1, {}));
+  EXPECT_THAT(transition.take_owed(), IsEmpty());
+  take(transition);
+  const std::vector<Transition::Dispatch> owed = transition.take_owed();
+  ASSERT_EQ(owed.size(), 1U);
+  EXPECT_TRUE(transition.will_send(owed[0].key));
+  transition.abort();
+  EXPECT_FALSE(transition.will_send(owed[0].key));
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ std::vector<model::Values> told(const std::string& story, const std::string& tas
   const auto state = read_cluster_state(document.child("cib"), LocalTime{});
   std::vector<model::Values> found;
   for (const model::GraphAction& action : schedule(*state).actions) {
-    if (action.kind == model::ActionKind::resource && action.task == task) {
+    if (action.kind == model::ActionKind::resource && action.task.name() == task) {
       found.push_back(action.meta);
     }
   }
@@ -102,7 +102,7 @@ TEST(Notifications, ListTheHostsOfActiveGuestsIfAttributesBelongToHosts) {
   std::set<std::string> hosts;
   for (const model::GraphAction& action :
        schedule(*read_cluster_state(document.child("cib"), LocalTime{})).actions) {
-    if (action.kind == model::ActionKind::resource && action.task == "notify") {
+    if (action.kind == model::ActionKind::resource && action.task == model::Task::notify) {
       hosts.insert(action.meta.at("notify_all_hosts"));
     }
   }

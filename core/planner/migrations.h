@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-namespace mainstay::controller {
+namespace mainstay::planner {
 
 struct Migration {
   std::string resource{};
@@ -35,4 +35,4 @@ inline Migrations after_result(const Migrations& migrations, const std::string& 
   return left;
 }
 
-}  // namespace mainstay::controller
+}  // namespace mainstay::planner

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The scheduler as the controller's planner.
+#include "core/controller/transition/scheduler.h"
+
 #include <new>
 
 #include <pugixml.hpp>
 
-#include "core/controller/transition/plan.h"
+#include "core/planner/planner.h"
 #include "core/scheduler/place/placement.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
@@ -13,7 +14,7 @@
 
 namespace mainstay::controller {
 
-Planner real_planner(Explainer explain, Reasons* reasons) {
+Scheduler real_scheduler(Explainer explain, Reasons* reasons) {
   return [=](const cib::Document& document, LocalTime now) -> Result<model::TransitionGraph> {
     // Every next DC would run out of memory too, so the daemon must stay up for the correction.
     try {
@@ -21,7 +22,7 @@ Planner real_planner(Explainer explain, Reasons* reasons) {
       if (!state) {
         return state.error();
       }
-      if (!document.attribute(kRemotesUnsupported).empty()) {
+      if (!document.attribute(planner::kRemotesUnsupported).empty()) {
         if (auto reduced = scheduler::without_unsupported(*state)) {
           *state = std::move(*reduced);
         }

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// The notifications that agents must still receive because an action has begun. Every member keeps
+// them, so that they outlive an aborted transition and its DC. They are not replicated: a DC is the
+// most senior member, so it has seen them all. Pure.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "core/controller/replica/actions.h"
+
+namespace mainstay::controller {
+
+/// The sets of their resources are busy meanwhile, so no later transition adds to those.
+class OwedNotifications {
+ public:
+  /// In the order in which they are sent.
+  const std::vector<DispatchedAction>& all() const { return all_; }
+  void add(const std::vector<DispatchedAction>& notifications);
+  /// Call it for each action that has its place in the message order.
+  void note_sent(const DispatchedAction& action);
+  void clear() { all_.clear(); }
+
+  /// Those that follow no action in flight and no other notification. `is_sent_otherwise` receives
+  /// a key.
+  std::vector<DispatchedAction> due(
+      const InFlight& in_flight,
+      const std::function<bool(const std::string&)>& is_sent_otherwise) const;
+
+ private:
+  std::vector<DispatchedAction> all_;
+};
+
+}  // namespace mainstay::controller

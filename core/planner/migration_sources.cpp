@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// A probe on the target of a live migration misses the resource if the migration ends after it. So
+// it waits until the source has probed the resource, is fenced or has lost its container.
+#include "core/base/format.h"
+#include "core/cib/query.h"
+#include "core/cib/remote_nodes.h"
+#include "core/cib/unseen_nodes.h"
+#include "core/planner/rules.h"
+
+namespace mainstay::planner {
+namespace {
+
+/// The steps that connect to the node, or that end whatever it runs.
+Indices remedies_for(const Draft& draft, const std::string& node, const std::string& container) {
+  Indices found = draft.operations([&](const GraphAction& action) {
+    return (action.resource == node && starts_connection(action)) ||
+           (action.resource == container && action.task == Task::stop);
+  });
+  std::erase_if(found, [&](std::size_t index) {
+    return starts_connection(draft[index]) && !draft.can_start(index);
+  });
+  // The fenced node may be the host of the container.
+  append(found, draft.planned([&](const GraphAction& action) {
+    return action.kind == model::ActionKind::fence && !unfences(action) &&
+           (action.node == node || !container.empty());
+  }));
+  return found;
+}
+
+std::string container_of(const cib::Document& document, const std::string& node) {
+  const cib::RemoteDefinitions all = cib::remote_definitions(document);
+  const auto found = all.find(node);
+  return found != all.end() && found->second.kind == cib::RemoteDefinition::Kind::guest
+             ? found->second.resource
+             : "";
+}
+
+}  // namespace
+
+Waits for_migration_sources(const Draft& draft) {
+  const cib::Document& document = draft.document();
+  Waits waits;
+  for (const Migration& migration : draft.situation().migrations) {
+    const Indices probes = draft.own_operations([&](const GraphAction& action) {
+      return is_probe(action) && action.resource == migration.resource &&
+             action.node == migration.target;
+    });
+    if (probes.empty()) {
+      continue;
+    }
+    // A node runs the actions of a resource in order, so its probe follows the migration. The
+    // probes of its container show whether a guest is running at all.
+    const std::string container = container_of(document, migration.source);
+    Indices after = draft.operations([&](const GraphAction& action) {
+      return is_probe(action) &&
+             (action.resource == container ||
+              (action.resource == migration.resource && action.node == migration.source));
+    });
+    constexpr const char* kCause = "a live migration may still be running";
+    waits.push_back({Wait::Kind::preferred, probes, std::move(after), kCause});
+    if (!cib::fences_at_startup(document) ||
+        !(draft.situation().without_executor.contains(migration.source) ||
+          cib::may_act_unobserved(document, migration.source))) {
+      continue;
+    }
+    if (Indices remedies = remedies_for(draft, migration.source, container); !remedies.empty()) {
+      waits.push_back({Wait::Kind::preferred, probes, std::move(remedies), kCause});
+    } else {
+      waits.push_back(
+          {Wait::Kind::forbidden,
+           probes,
+           {},
+           formatted("a live migration of {} from {} may still be running, so its probe on {} "
+                     "waits until the source is online or fenced",
+                     migration.resource, migration.source, migration.target)});
+    }
+  }
+  return waits;
+}
+
+}  // namespace mainstay::planner

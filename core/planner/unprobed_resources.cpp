@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+// The scheduler treats a resource without history as stopped, and plans other actions on that
+// basis. These rules delay such actions until the probes have confirmed it. A probe that finds the
+// resource active causes a new transition instead.
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <unordered_set>
+
+#include "core/cib/evidence.h"
+#include "core/cib/query.h"
+#include "core/planner/rules.h"
+
+namespace mainstay::planner {
+namespace {
+
+constexpr const char* kProbeCause = "the probed resource may be active";
+
+/// The steps that concern resources in an unknown state, and their dependents.
+struct Uncertainty {
+  Indices erased;   ///< probes of resources that were active on that node
+  Indices unknown;  ///< probes of resources that are not known to be active on any node
+  Indices changes;  ///< actions that change the state of a resource, or announce that
+};
+
+Uncertainty find_uncertainty(const Draft& draft) {
+  Uncertainty found;
+  const Indices probes = draft.operations(
+      [](const GraphAction& action) { return is_probe(action) && !is_of_connection(action); });
+  if (probes.empty()) {
+    return found;
+  }
+  std::unordered_set<std::string> active;
+  std::unordered_set<std::string> unprobed;
+  for (cib::ActiveResource& each : cib::active_resources(draft.document(), "")) {
+    if (each.is_unprobed) {
+      unprobed.insert(each.resource + " " + each.node);
+    }
+    active.insert(std::move(each.resource));
+  }
+  std::unordered_set<std::string_view> awaiting;
+  for (const std::size_t index : probes) {
+    const GraphAction& probe = draft[index];
+    if (unprobed.contains(probe.resource + " " + probe.node)) {
+      found.erased.push_back(index);
+      awaiting.insert(probe.resource);
+    } else if (!active.contains(probe.resource) && draft.is_unobstructed(index) &&
+               draft.can_start(index)) {
+      found.unknown.push_back(index);
+    }
+  }
+  found.changes = draft.own_operations([&](const GraphAction& action) {
+    // The graph already orders a start after the probes of its own resource.
+    const Task subject = subject_of(action);
+    return changes_state(subject) && !is_of_connection(action) &&
+           !(subject == Task::start && awaiting.contains(action.resource));
+  });
+  return found;
+}
+
+/// Orders each of the `actions` after the `probes` of its own set.
+void wait_within_sets(const Draft& draft, const Indices& actions, const Indices& probes,
+                      Waits& waits) {
+  std::map<std::string, Wait> by_set;
+  for (const std::size_t index : actions) {
+    by_set[draft.set_of(index)].actions.push_back(index);
+  }
+  for (const std::size_t index : by_set.empty() ? Indices() : probes) {
+    if (const auto found = by_set.find(draft.set_of(index)); found != by_set.end()) {
+      found->second.after.push_back(index);
+    }
+  }
+  for (auto& [set, wait] : by_set) {
+    if (draft.relations().has_relatives(draft[wait.actions.front()].resource)) {
+      waits.push_back(
+          {Wait::Kind::preferred, std::move(wait.actions), std::move(wait.after), kProbeCause});
+    }
+  }
+}
+
+/// The balance of the nodes and their capacity also connect resources that have no relation. A
+/// start on another node than in the alternative harms nothing, unless the nodes have a capacity.
+Indices doubtful_changes(const Draft& draft, Indices changes) {
+  if (!draft.schedule()) {
+    return {};
+  }
+  cib::Document assumed = draft.document();
+  cib::assume_unprobed_active(assumed);
+  const Result<model::TransitionGraph> alternative = draft.schedule()(assumed);
+  if (!alternative) {
+    return changes;
+  }
+  const bool has_capacity = cib::cluster_option(assumed, "placement-strategy") != "default";
+  using Change = std::tuple<Task::Kind, std::string_view, std::string_view>;
+  const auto change_of = [has_capacity](const GraphAction& action) {
+    const Task::Kind task = subject_of(action).kind();
+    return Change(task, action.resource,
+                  task == Task::start && !has_capacity ? std::string_view() : action.node);
+  };
+  std::set<Change> agreed;
+  for (const GraphAction& action : alternative->actions) {
+    agreed.insert(change_of(action));
+  }
+  std::erase_if(changes,
+                [&](std::size_t index) { return agreed.contains(change_of(draft[index])); });
+  return changes;
+}
+
+}  // namespace
+
+/// The scheduler takes a container without history for stopped, and its guest for fenced.
+Waits for_unprobed_containers(const Draft& draft) {
+  Waits waits;
+  for (const std::size_t fence : draft.planned(fences_guest)) {
+    const std::string& guest = draft[fence].node;
+    const std::string set = draft.relations().set_of(guest);
+    waits.push_back({Wait::Kind::ordered,
+                     {fence},
+                     draft.operations([&](const GraphAction& action) {
+                       return is_probe(action) && action.inputs.empty() && action.node != guest &&
+                              draft.relations().set_of(action.resource) == set;
+                     }),
+                     "the guest may be running"});
+  }
+  return waits;
+}
+
+Waits for_unprobed_resources(const Draft& draft) {
+  if (draft.is_stopping_everything()) {
+    return {};
+  }
+  const Uncertainty found = find_uncertainty(draft);
+  Indices withdrawals = found.changes;
+  std::erase_if(withdrawals,
+                [&](std::size_t index) { return !is_withdrawal(subject_of(draft[index])); });
+  Waits waits;
+  wait_within_sets(draft, withdrawals, found.unknown, waits);
+  if (!found.erased.empty() && !found.changes.empty()) {
+    wait_within_sets(draft, found.changes, found.erased, waits);
+    waits.push_back(
+        {Wait::Kind::preferred, doubtful_changes(draft, found.changes), found.erased, kProbeCause});
+  }
+  return waits;
+}
+
+Indices probes_after_restart(const Draft& draft) {
+  const std::set<std::string>& nodes = draft.situation().restarted;
+  if (nodes.empty()) {
+    return {};
+  }
+  Indices probes = draft.operations(
+      [&](const GraphAction& action) { return is_probe(action) && nodes.contains(action.node); });
+  std::erase_if(probes, [&](std::size_t index) {
+    return draft.is_left_out(index) || !draft.is_unobstructed(index) || !draft.can_start(index);
+  });
+  return probes;
+}
+
+/// Earlier releases do not mark the resources whose history a restart has erased.
+Waits for_restarted_nodes(const Draft& draft) {
+  Indices probes = probes_after_restart(draft);
+  if (probes.empty()) {
+    return {};
+  }
+  const auto can_harm = [](const GraphAction& action) {
+    return action.kind != model::ActionKind::pseudo && action.kind != model::ActionKind::fence &&
+           action.task != Task::monitor && !opens_connection(action);
+  };
+  return {{Wait::Kind::ordered, draft.planned(can_harm), std::move(probes),
+           "the node has kept its resources while its mainstayd restarted"}};
+}
+
+}  // namespace mainstay::planner
