@@ -79,6 +79,10 @@ void remove_marks(pugi::xml_node history, const OperationRecord& record) {
       record.operation != "notify") {
     history.remove_attribute(kArrivingFrom);
     history.remove_attribute(kUnprobed);
+    history.remove_attribute(kKeptRole);
+    if (record.operation != "monitor") {
+      history.remove_attribute(kKeptFailure);
+    }
   }
   if (settles_role(record)) {
     history.remove_attribute(kMayBePromoted);

@@ -24,6 +24,11 @@ inline constexpr const char* kUnprobed = "mainstay-unprobed";
 inline constexpr const char* kAfterRefresh = "refresh";
 /// Attribute of an lrm_resource: the instance may be promoted, although its entries do not show it.
 inline constexpr const char* kMayBePromoted = "mainstay-may-be-promoted";
+/// Attribute of an lrm_resource: see keep_failures(). Its entry has the call ID 1 if it was the
+/// latest, and otherwise 0.
+inline constexpr const char* kKeptFailure = "mainstay-kept-failure";
+/// Attribute of an lrm_resource: see keep_roles().
+inline constexpr const char* kKeptRole = "mainstay-kept-role";
 /// Attribute of <cib> in a copy for the scheduler: unprobed resources are treated as active.
 inline constexpr const char* kUnprobedAreActive = "unprobed-are-active";
 /// Attribute of a node_state: see set_absent().

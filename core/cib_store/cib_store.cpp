@@ -135,7 +135,7 @@ Result<Loaded> load_generation(Files& files, const std::string& path) {
   if (!document) {
     return document.error();
   }
-  return Loaded{std::move(*document), cib::accepted_in(*text), {}};
+  return Loaded{std::move(*document), cib::accepted_in(*text), {}, cib::lineage_in(*text)};
 }
 
 std::string with_digest(std::string_view text) {

@@ -13,6 +13,7 @@
 #include "core/base/unique_fd.h"
 #include "core/cib/accepted.h"
 #include "core/cib/document.h"
+#include "core/cib/lineage.h"
 
 namespace mainstay::cib_store {
 
@@ -39,6 +40,7 @@ struct Loaded {
   cib::Accepted accepted;
   std::vector<std::string>
       notices;  ///< for the administrator: damaged files, or the use of an older one
+  cib::Lineage lineage = {};
 };
 
 /// Whether the configuration was last used by a cluster of several nodes. A standalone node notes

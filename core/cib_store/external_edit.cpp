@@ -43,7 +43,8 @@ Result<cib::Document> edit_in(Files& files, const std::string& directory, const 
 }
 
 std::string stored_text(const Loaded& loaded) {
-  return with_digest(cib::with_accepted(loaded.document.configuration_text(), loaded.accepted));
+  return with_digest(cib::with_accepted(
+      cib::with_lineage(loaded.document.configuration_text(), loaded.lineage), loaded.accepted));
 }
 
 Status store_copy(Files& files, const std::string& directory, const std::string& stored) {

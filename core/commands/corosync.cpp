@@ -15,6 +15,7 @@
 #include "core/hosts/cluster.h"
 #include "core/hosts/cluster_hosts.h"
 #include "core/hosts/hosts_lock.h"
+#include "core/model/node_activity.h"
 
 namespace mainstay::cli {
 namespace {
@@ -56,9 +57,17 @@ int quorum_update(const Invocation& invocation) {
                });
 }
 
+/// The running nodes then keep their configuration when the missing ones return. Without a daemon,
+/// only the ancestry of the configurations decides.
+int force_quorum(const Invocation& invocation, const Strings& command) {
+  static_cast<void>(
+      invocation.cib().set_attribute("", {.name = model::kForcedQuorumAttribute, .value = "1"}));
+  return run_program(command);
+}
+
 int expected_votes(const Invocation& invocation) {
   return invocation.args.size() == 1
-             ? run_program({"corosync-quorumtool", "-e", invocation.args[0]})
+             ? force_quorum(invocation, {"corosync-quorumtool", "-e", invocation.args[0]})
              : print_usage_error("'quorum expected-votes' requires the number of votes");
 }
 
@@ -67,9 +76,14 @@ int unblock(const Invocation& invocation) {
     return print_error(fail(
         Errc::conflict,
         "cannot unblock quorum without --force: if nodes that have not joined are running and can "
-        "access shared storage, data can be corrupted. Power off those nodes, then use --force"));
+        "access shared storage, data can be corrupted. They may also have a later configuration. "
+        "Power off those nodes, then use --force"));
   }
-  return run_program({"corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1"});
+  print_warning(
+      "the missing nodes may have a later configuration. If you change the configuration before "
+      "they return, their later changes are saved in a file and are not used");
+  return force_quorum(invocation,
+                      {"corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1"});
 }
 
 int cluster_config(const Invocation& invocation) {
@@ -300,7 +314,9 @@ constexpr auto kQuorumCorosyncCommands = command_table({
     {"unblock",
      "Stop waiting for all nodes before establishing quorum\n"
      "The command cancels corosync's wait_for_all and requires --force. First make sure that the "
-     "nodes that have not joined are powered off. Otherwise shared data can be corrupted.",
+     "nodes that have not joined are powered off. Otherwise shared data can be corrupted. "
+     "Those nodes may have a later configuration. If both sides have changes when they return, the "
+     "running nodes keep theirs, and the other configuration is saved in a file.",
      "", "mainstay quorum unblock --force", unblock, kYesAsForce},
 });
 

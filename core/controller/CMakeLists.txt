@@ -9,7 +9,7 @@ mainstay_library(controller
     context/context.cpp context/history.cpp context/inbox.cpp context/sync_round.cpp
     local/attribute_sender.cpp local/early_failures.cpp local/latency.cpp local/local_operations.cpp
     local/own_attributes.cpp local/packed_action.cpp
-    quorum/authority.cpp quorum/contact.cpp quorum/votes.cpp
+    quorum/authority.cpp quorum/contact.cpp quorum/silent_members.cpp quorum/votes.cpp
     storage/configuration_storage.cpp storage/durability.cpp storage/live_migrations.cpp storage/predecessor.cpp
     storage/restart_recorder.cpp
     clients/clients.cpp clients/fencing_requests.cpp

@@ -40,10 +40,11 @@ bool depends_on_all_messages(const Event& event) {
 }  // namespace
 
 Controller::Controller(model::Node self, cib::Document stored, const std::string& instance_id,
-                       Scheduler schedule, int level, const cib::Accepted& accepted)
-    : state_(std::make_unique<State>(std::move(self), Replica(std::move(stored), accepted),
-                                     instance_id, schedule ? std::move(schedule) : real_scheduler(),
-                                     level)) {}
+                       Scheduler schedule, int level, const cib::Accepted& accepted,
+                       cib::Lineage lineage)
+    : state_(std::make_unique<State>(
+          std::move(self), Replica(std::move(stored), accepted, std::move(lineage)), instance_id,
+          schedule ? std::move(schedule) : real_scheduler(), level)) {}
 Controller::Controller(Controller&&) noexcept = default;
 Controller& Controller::operator=(Controller&&) noexcept = default;
 Controller::~Controller() = default;
@@ -103,7 +104,7 @@ Controller::State::State(model::Node self, Replica stored, const std::string& in
           instance, [this](const model::View& view) { join_.change_view(view); }),
       join_(node_,
             {place_, replica_, transport_, contact_, authority_, local_, attributes_.own(),
-             storage_, migrations_, predecessor_, clients_, fencer_, dc_, departure_},
+             storage_, migrations_, recorder_, predecessor_, clients_, fencer_, dc_, departure_},
             instance, level),
       local_actions_(node_, {local_, migrations_, contact_, departure_}, uuid_of(instance)) {}
 
@@ -167,6 +168,7 @@ void Controller::State::dispatch(const Event& event) {
                         [&](const TimerFired& fired) { fire(fired.timer); },
                         [&](const PlanComputed& computed) { dc_.plan_computed(computed.number); },
                         [&](const CibStored& stored) { storage_.on(stored); },
+                        [&](const DivergedCibSaved& saved) { storage_.on(saved); },
                         [&](const ChangeCib& request) { change_handler_.on(request); },
                         [&](const ReplaceCib& request) { change_handler_.on(request); },
                         [&](const ChangeAttribute& request) { attribute_handler_.on(request); },
@@ -182,7 +184,7 @@ void Controller::State::dispatch(const Event& event) {
                         [&](const ShutdownRequested&) { departure_.request(); },
                         [&](const HandingOver&) {
                           transport_.close_batch();
-                          recorder_.may_differ();
+                          recorder_.hand_over(dc_.owed());
                         },
                         [&](const LinkFrame& frame) { sessions_.on(frame); },
                         [&](const LinkClosed& closed) { sessions_.on(closed); }},
@@ -200,6 +202,7 @@ void Controller::State::fire(std::uint64_t timer) {
     case Timer::dampening:
     case Timer::answer_deadline:
     case Timer::setbacks:
+    case Timer::attribute_answer:
       break;  // settle() looks what is due
     case Timer::recheck:
       fencer_.end_pauses();
@@ -282,12 +285,11 @@ void Controller::State::take_started(const std::vector<std::string>& resources) 
 
 void Controller::State::settle() {
   for (int turn = 0; turn < kMaxTurns && !node_.is<Terminated>(); ++turn) {
+    attribute_handler_.advance();
     for (const Event& request : clients_.release_held()) {
       dispatch(request);
     }
-    if (!authority_.is_store_lost()) {
-      storage_.store();
-    }
+    storage_.store(authority_.is_store_lost());
     attributes_.send_due();
     watchdog_.follow_maintenance();
     departure_.advance();

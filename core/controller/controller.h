@@ -10,6 +10,7 @@
 #include "core/base/invariants.h"
 #include "core/base/time.h"
 #include "core/cib/document.h"
+#include "core/cib/lineage.h"
 #include "core/controller/context/effect.h"
 #include "core/controller/context/event.h"
 #include "core/controller/transition/scheduler.h"
@@ -36,9 +37,10 @@ class Controller {
  public:
   /// `stored` is the CIB found on disk, or a new one. `instance_id` is unique to this process.
   /// Without `schedule`, the real scheduler plans. A lower `level` is that of an earlier release.
-  /// `accepted` was found with `stored`.
+  /// `accepted` and `lineage` were found with `stored`.
   Controller(model::Node self, cib::Document stored, const std::string& instance_id,
-             Scheduler schedule = {}, int level = kLevel, const cib::Accepted& accepted = {});
+             Scheduler schedule = {}, int level = kLevel, const cib::Accepted& accepted = {},
+             cib::Lineage lineage = {});
   Controller(Controller&&) noexcept;
   Controller& operator=(Controller&&) noexcept;
   ~Controller();

@@ -12,6 +12,7 @@
 #include "core/controller/handlers/change_handler.h"
 #include "core/controller/handlers/fencing_handler.h"
 #include "core/controller/handlers/remote_handler.h"
+#include "core/controller/quorum/silent_members.h"
 #include "core/controller/remote/remote_supervisor.h"
 
 namespace mainstay::controller {
@@ -59,6 +60,7 @@ class Controller::State {
   LocalOperations local_;
   AttributeSender attributes_{node_};
   Contact contact_{node_, place_, attributes_};
+  SilentMembers silent_{node_};
   Authority authority_{node_, place_};
   ConfigurationStorage storage_{node_};
   LiveMigrations migrations_{node_};

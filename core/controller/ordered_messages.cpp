@@ -20,6 +20,7 @@ bool is_routine(const Message& message) {
 }  // namespace
 
 void Controller::State::deliver(std::uint32_t from, const std::string& payload) {
+  silent_.note_message(from);
   std::optional<Inbox::Delivery> delivery = inbox_.decode(from, payload);
   if (!delivery) {
     return;
@@ -100,12 +101,15 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
             dc_.give_up_delivered(given_up.node);
             dc_.replan();
           },
+          [&](const MemberSilent& silent) { join_.drop_silent(silent); },
+          [&](const AdoptConfiguration& adoption) { change_handler_.apply(from, sent, adoption); },
           [&](const ShutdownNode&) { apply_shutdown(from, sent); },
           [&](const Leaving&) { apply_leaving(from); },
           [&](const Barrier& barrier) {
             if (is_own) {
               contact_.barrier_returned(barrier.number);
               local_actions_.barrier_returned(barrier.number);
+              silent_.heartbeat_returned();
             }
           },
           [&](const Stored& report) {
@@ -124,7 +128,7 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
           [&](const OperationResult& result) { action_handler_.apply(sent, result); },
           [&](const OperationCancelled& cancelled) { action_handler_.apply(cancelled); },
           [&](const OperationLost& lost) { action_handler_.apply(sent, lost); },
-          [&](const NodeAttribute& update) { attribute_handler_.apply(from, update); },
+          [&](const NodeAttribute& update) { attribute_handler_.apply(from, sent, update); },
           [&](const WriteDampened& write) { attribute_handler_.apply(from, write); },
           [&](const FenceRequested& request) { fencing_handler_.apply(request); },
           [&](const FenceStep& step) { fencing_handler_.apply(from, step); },
@@ -154,6 +158,7 @@ void Controller::State::apply_quorum_info(WallTime sent, const QuorumInfo& quoru
         {{"reason", done.error().context}});
   }
   watchdog_.record();
+  authority_.review_forcing();
   dc_.replan();
 }
 

@@ -7,6 +7,7 @@
 #include "core/base/format.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/cib/saved_configurations.h"
 #include "core/cib/unfencing.h"
 #include "core/controller/controller_state.h"
 #include "core/controller/remote/remote_policy.h"
@@ -106,10 +107,14 @@ std::vector<std::string> Controller::State::notices() const {
   }
   append(remote_notices(replica_));
   append(join_.notices());
-  if (authority_.is_store_lost() && node_.is<InCluster>()) {
-    all.emplace_back(
-        "the stored configuration of this node was damaged, so the configuration in use may be "
-        "outdated. Start the other nodes");
+  append(authority_.notices());
+  for (const auto& [node, path] : replica_.configurations().saved()) {
+    all.push_back(formatted(
+        "two configurations have diverged, and the one that is not in use was saved on {0} as {1}. "
+        "Compare it there with `mainstay plan --cib {1}`. `mainstay cib push --force {1}` would "
+        "replace the cluster's configuration, including all newer changes. To dismiss this notice, "
+        "run `mainstay node attribute {0} {2}=`",
+        node, path, cib::kSavedConfiguration));
   }
   append(storage_.delays());
   return all;
@@ -129,6 +134,8 @@ void Controller::State::check(Invariants& invariants) {
   contact_.check(invariants);
   clients_.check(invariants);
   fencer_.check(invariants);
+  storage_.check(invariants);
+  join_.check(invariants);
   dc_.check(invariants);
   sessions_.check(invariants);
 

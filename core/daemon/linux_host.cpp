@@ -11,6 +11,20 @@
 namespace mainstay::daemon {
 namespace {
 
+bool mask_termination(int how) {
+  sigset_t signals;
+  ::sigemptyset(&signals);
+  ::sigaddset(&signals, SIGTERM);
+  return ::pthread_sigmask(how, &signals, nullptr) == 0;
+}
+
+}  // namespace
+
+void defer_termination() {
+  mask_termination(SIG_BLOCK);
+}
+namespace {
+
 node::Settings with_cgroup(const node::Settings& configured) {
   node::Settings settings = configured;
   settings.cgroup = os::delegated_cgroup();
@@ -34,6 +48,7 @@ LinuxHost::LinuxHost(boost::asio::io_context& io, os::System system, const Optio
                        },
                    .on_client_gone = [this](std::uint64_t id) { role_->on_client_gone(id); }}),
       signals_(io, SIGTERM, SIGINT, SIGHUP),
+      is_terminable_(mask_termination(SIG_UNBLOCK)),
       node_({.system = system,
              .watchdog = watchdog_,
              .manager = manager_,

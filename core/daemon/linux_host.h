@@ -16,6 +16,10 @@
 
 namespace mainstay::daemon {
 
+/// Holds back SIGTERM until there is a LinuxHost. It would otherwise end a daemon that is starting,
+/// and leave the resources of its predecessor running.
+void defer_termination();
+
 class LinuxHost {
  public:
   /// `system` must run on `io`. Both outlive the host.
@@ -39,6 +43,7 @@ class LinuxHost {
   os::KernelWatchdog watchdog_;
   ControlSocket socket_;
   boost::asio::signal_set signals_;
+  bool is_terminable_;  ///< before any child process inherits the signal mask
   node::Node node_;
   node::Role* role_ = nullptr;
   std::function<void()> on_hangup_;

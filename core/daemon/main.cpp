@@ -107,6 +107,7 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape)
   if (!parsed.run) {
     return parsed.exit_code;
   }
+  mainstay::daemon::defer_termination();
   mainstay::daemon::prepare_process(parsed.options);
   const auto ended = mainstay::daemon::run(parsed.options);
   if (!ended) {

@@ -12,6 +12,7 @@
 #include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/while_alive.h"
+#include "core/executor/backlog.h"
 #include "core/executor/confirmations.h"
 #include "core/executor/host_setup.h"
 #include "core/executor/host_slot.h"
@@ -104,8 +105,7 @@ class AgentExecutor::Engine {
       if (slot == slots_.end() || !slot->second->withdraw(job)) {
         if (slot != slots_.end() && job->request.agent.standard == "stonith") {
           slot->second->abort(job);
-        } else if (slot != slots_.end() && is_plugin(job->host) &&
-                   is_recurring_monitor(job->request)) {
+        } else if (slot != slots_.end() && is_recurring_monitor(job->request)) {
           slot->second->interrupt(job);
         }
         return false;
@@ -163,6 +163,7 @@ class AgentExecutor::Engine {
  private:
   void enqueue(const JobPtr& job) {
     jobs_.emplace(job->request.call_id, job);
+    backlog_.watch();
     std::vector<JobPtr>& queue = queues_[job->request.resource];
     queue.push_back(job);
     if (queue.size() == 1 && catalog_known_) {
@@ -453,7 +454,7 @@ class AgentExecutor::Engine {
       offenders_.record(job->request.resource, *verdict.offence, system_.loop.steady());
     }
     const bool is_observation = job->script_timeout.has_value();
-    if (is_observation && !is_confirmed(job, verdict)) {
+    if (is_observation && !job->interrupted && !is_confirmed(job, verdict)) {
       return;
     }
     if (job->interrupted) {
@@ -573,6 +574,7 @@ class AgentExecutor::Engine {
   std::map<std::string, std::unordered_set<std::string>> watched_;  // resources, by Job::slot
   Confirmations confirmations_;
   ReportPublisher reports_{system_.loop, [this](const auto& update) { publish(update); }};
+  Backlog backlog_{system_.loop, jobs_, [this](const auto& update) { publish(update); }};
   ChangeListener on_change_;
   AttributeListener on_attribute_;
   AgentsListener on_agents_;

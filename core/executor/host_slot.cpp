@@ -18,6 +18,8 @@ constexpr Duration kFirstBackoff{50};
 constexpr Duration kLongestBackoff{5'000};
 constexpr Duration kStartLimit{10'000};
 constexpr Duration kFullSocketPause{5};
+/// The time that a plugin has to return from a cancelled monitor.
+constexpr Duration kCancelGrace{2'000};
 
 Duration backoff(int crashes) {
   // The first restart is free: one bad action must not delay the others.
@@ -53,9 +55,12 @@ HostSlot::~HostSlot() {
   }
 }
 
+/// Recurring monitors come last and have their own limit, so that hung ones delay no other action.
 void HostSlot::submit(JobPtr job) {
   job->attempts = 0;
-  waiting_.push_back(std::move(job));
+  const auto place =
+      job->is_recurring() ? waiting_.end() : std::ranges::find_if(waiting_, &Job::is_recurring);
+  waiting_.insert(place, std::move(job));
   pump();
 }
 
@@ -89,12 +94,36 @@ void HostSlot::abort(const JobPtr& job) {
 }
 
 void HostSlot::interrupt(const JobPtr& job) {
-  for (const auto& [id, running] : running_) {
-    if (running == job && process_) {
-      job->interrupted = true;
-      (void)process_->send(encode(CancelFrame{id}));  // If it is lost, the action runs to its end.
-    }
+  const auto found = std::ranges::find(running_, job, [](const auto& each) { return each.second; });
+  if (found == running_.end() || !process_) {
+    return;
   }
+  job->interrupted = true;
+  if (setup_.plugin.empty()) {
+    abort(job);
+    return;
+  }
+  (void)process_->send(encode(CancelFrame{found->first}));
+  end_if_ignored(found->first);
+}
+
+/// Only the end of its host ends a native action. That must not interrupt a change of a resource.
+void HostSlot::end_if_ignored(std::uint64_t id) {
+  system_.loop.arm(system_.loop.steady() + kCancelGrace, while_alive_([this, id] {
+                     const auto is_monitor = [](const auto& each) {
+                       return each.second->request.action == "monitor";
+                     };
+                     if (!running_.contains(id)) {
+                       return;
+                     }
+                     if (!std::ranges::all_of(running_, is_monitor)) {
+                       end_if_ignored(id);
+                       return;
+                     }
+                     running_.at(id)->aborted = true;
+                     process_->kill("a cancelled monitor of " + running_.at(id)->request.resource +
+                                    " did not return");
+                   }));
 }
 
 void HostSlot::unwatch(const std::string& resource) {
@@ -114,10 +143,20 @@ bool HostSlot::has_suspect() const {
                      [](const auto& item) { return item.second->suspect; });
 }
 
+bool HostSlot::has_room_for(const Job& job) const {
+  if (has_suspect()) {
+    return running_.empty();
+  }
+  const auto is_alike = [&job](const auto& each) {
+    return each.second->is_recurring() == job.is_recurring();
+  };
+  return running_.size() < setup_.parallel ||
+         std::cmp_less(std::ranges::count_if(running_, is_alike), setup_.parallel);
+}
+
 void HostSlot::pump() {
   while (!waiting_.empty() && ready_to_feed()) {
-    const std::size_t limit = has_suspect() ? 1 : setup_.parallel;
-    if (running_.size() >= limit || !feed(waiting_.front())) {
+    if (!has_room_for(*waiting_.front()) || !feed(waiting_.front())) {
       return;
     }
     waiting_.pop_front();
@@ -305,7 +344,7 @@ void HostSlot::on_gone(const std::string& fault) {
     if (const int group = std::exchange(job->process_group, 0); group > 0) {
       system_.processes.kill_group(group);
     }
-    (job->timed_out || job->aborted ? guilty : others).push_back(job);
+    (job->timed_out || job->aborted || job->interrupted ? guilty : others).push_back(job);
   }
   log(LogLevel::warning, "agent_host_exited", "agent host process exited",
       {{"host", setup_.name},
@@ -317,7 +356,7 @@ void HostSlot::on_gone(const std::string& fault) {
       Verdict verdict{model::OperationStatus::timed_out, model::kOcfErrGeneric,
                       "timed out after " + seconds(job->request.timeout)};
       verdict.offence = Offence::timeout;
-      finish(job, job->aborted
+      finish(job, job->aborted || job->interrupted
                       ? Verdict{model::OperationStatus::error, model::kOcfErrGeneric, "cancelled"}
                       : std::move(verdict));
     }

@@ -95,6 +95,8 @@ class HostSlot {
   void give_up(const std::string& why);
   void finish(const JobPtr& job, Verdict&& verdict) const;
   bool has_suspect() const;
+  bool has_room_for(const Job& job) const;
+  void end_if_ignored(std::uint64_t id);
 
   os::System system_;
   Setup setup_;

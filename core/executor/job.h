@@ -18,6 +18,8 @@ struct Job {
   Job(model::ActionRequest what, Completion then, TimePoint now)
       : request(std::move(what)), done(std::move(then)), submitted(now) {}
 
+  bool is_recurring() const { return request.interval > Duration{0}; }
+
   model::ActionRequest request;
   model::AgentName agent;  ///< as the cluster calls it; the request's is who serves it
   std::optional<model::ActionRequest> asked;  ///< where what runs here was started otherwise

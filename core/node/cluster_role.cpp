@@ -84,7 +84,10 @@ Status ClusterRole::start() {
     return Done{};
   }
   early_requests_.emplace();
-  early_deadline_.after(kFirstViewTimeout, [this] { release_early_requests(); });
+  early_deadline_.after(kFirstViewTimeout, [this] {
+    release_early_requests();
+    shut_down_without_view();
+  });
   if (const Status joined = parts_.membership.join(*this); !joined) {
     return within("cannot join the cluster", joined.error());
   }
@@ -147,18 +150,12 @@ void ClusterRole::on_exit() {
 
 // Membership
 
-void ClusterRole::create_controller(const model::View& view) {
-  const Settings& settings = node_.settings();
-  model::Node self = parts_.membership.self();
-  if (self.name.empty()) {
-    self.name = membership::own_name(self.id, settings.node_name, cib::name_of_node(cib(), self.id),
-                                     view.configured);
-  }
+void ClusterRole::create_controller(model::Node self) {
   // This identifies the process among all that ever run on any node.
   const std::string instance = formatted("{}-{}-{}", self.name, parts_.process_id,
                                          system_.loop.now().wall.time_since_epoch().count());
   controller_.emplace(self, std::move(stored_.loaded.document), instance, tuning_.scheduler,
-                      tuning_.level, stored_.loaded.accepted);
+                      tuning_.level, stored_.loaded.accepted, std::move(stored_.loaded.lineage));
   if (!tuning_.scheduler) {
     controller_->explain_with(history::withdrawal_reasons);
   }
@@ -182,7 +179,12 @@ void ClusterRole::on_view(const model::View& view) {
   }
   const bool is_first = !controller_;
   if (is_first) {
-    create_controller(view);
+    model::Node self = parts_.membership.self();
+    if (self.name.empty()) {
+      self.name = membership::own_name(self.id, node_.settings().node_name,
+                                       cib::name_of_node(cib(), self.id), view.configured);
+    }
+    create_controller(std::move(self));
   }
   node_.watchdog().set_quorum(view.quorate);
   node_.handle(controller::ViewChanged{view});
@@ -193,6 +195,9 @@ void ClusterRole::on_view(const model::View& view) {
   }
   announce_watchdog(view);
   release_early_requests();
+  if (is_first && is_shutting_down_) {
+    node_.handle(controller::ShutdownRequested{});
+  }
 }
 
 void ClusterRole::announce_watchdog(const model::View& view) {
@@ -237,10 +242,34 @@ void ClusterRole::release_early_requests() {
   }
 }
 
+/// None unless the previous daemon has left resources running.
+std::optional<model::Node> ClusterRole::identity_for_shutdown() const {
+  const auto restarted = node_.restart_file().read();
+  const model::Node self =
+      restarted ? controller::decode_restart_record(restarted->record).node : model::Node();
+  return node_.executor().started().empty() || self.name.empty() ? std::nullopt
+                                                                 : std::optional(self);
+}
+
+void ClusterRole::shut_down_without_view() {
+  if (!controller_ && is_shutting_down_) {
+    if (std::optional<model::Node> self = identity_for_shutdown()) {
+      create_controller(std::move(*self));
+    }
+    node_.handle(controller::ShutdownRequested{});
+  }
+}
+
 /// Before the first view, only clients and signals require an effect.
 std::vector<controller::Effect> ClusterRole::hold_or_refuse(const controller::Event& event) {
   if (std::holds_alternative<controller::ShutdownRequested>(event)) {
-    return {controller::Left{}};
+    if (!identity_for_shutdown()) {
+      return {controller::Left{}};
+    }
+    if (!early_requests_) {
+      early_deadline_.after(Duration{0}, [this] { shut_down_without_view(); });
+    }
+    return {};
   }
   if (const auto* gone = std::get_if<controller::ClientGone>(&event);
       gone != nullptr && early_requests_) {
@@ -296,14 +325,11 @@ struct ClusterRole::Performer {
   void operator()(controller::SaveDivergedCib& effect) const {
     self.writer_.keep_aside(std::move(effect.text), [&role = self, why = std::move(effect.why)](
                                                         const Result<std::string>& path) {
-      role.notices_.add(
-          why +
-          (path
-               ? ". It was saved as " + *path +
-                     ". Compare it with the output of `mainstay cib`. `mainstay cib push --force " +
-                     *path +
-                     "` would replace the cluster's configuration, including all newer changes"
-               : ". It could not be saved: " + path.error().context));
+      if (path) {
+        role.node_.handle(controller::DivergedCibSaved{*path});
+      } else {
+        role.notices_.add(why + ". It could not be saved: " + path.error().context);
+      }
     });
   }
   void operator()(controller::Reply& effect) const {

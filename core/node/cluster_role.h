@@ -64,7 +64,7 @@ class ClusterRole final : public Role, private membership::Listener {
   void perform(controller::Effect& effect) override;
   void after_event() override { subscribers_.review_soon(); }
   bool is_in_contact() const override;
-  bool may_restart() const override { return controller_ && controller_->info().may_restart; }
+  bool may_restart() const override { return !controller_ || controller_->info().may_restart; }
   bool awaits_disk() const override { return writer_.may_take_long(); }
   bool needs_watchdog() const override;
   bool is_healthy() const override { return !planner_.is_stuck(); }
@@ -81,10 +81,12 @@ class ClusterRole final : public Role, private membership::Listener {
   void on_message(std::uint32_t from, std::string_view payload) override;
   void on_disconnected(const Error& reason) override;
 
-  void create_controller(const model::View& view);
+  void create_controller(model::Node self);
   void announce_watchdog(const model::View& view);
   std::vector<controller::Effect> hold_or_refuse(const controller::Event& event);
   void release_early_requests();
+  std::optional<model::Node> identity_for_shutdown() const;
+  void shut_down_without_view();
   const cib::Document& cib() const {
     return controller_ ? controller_->cib() : stored_.loaded.document;
   }

@@ -66,13 +66,7 @@ struct Node::Performer {
   Node& self;
   controller::Effect& effect;
 
-  void operator()(controller::RunAction& action) const {
-    if (self.phase_ == Phase::handing_over) {
-      self.postponed_.push_back(std::move(action));
-    } else {
-      self.run(std::move(action));
-    }
-  }
+  void operator()(controller::RunAction& action) const { self.run(std::move(action)); }
   void operator()(controller::CancelAction& cancel) const { self.executor_.cancel(cancel.call_id); }
   void operator()(controller::EndWatch& end) const { self.executor_.unwatch(end.resource); }
   /// The answer is posted, because the remaining effects come first.
@@ -137,8 +131,6 @@ Invariants Node::check() {
   Invariants invariants;
   role_->check(invariants);
   executor_.check(invariants);
-  invariants.require(postponed_.empty() || phase_ == Phase::handing_over,
-                     "actions are postponed only during a hand-over");
   return invariants;
 }
 
@@ -199,14 +191,7 @@ void Node::shut_down() {
   log(LogLevel::notice, "shutdown_started", "shutting down; leaving the cluster gracefully");
   host_.manager.notify("STOPPING=1");
   role_->on_shutdown();
-  run_postponed();
   handle(controller::ShutdownRequested{});
-}
-
-void Node::run_postponed() {
-  for (controller::RunAction& action : std::exchange(postponed_, {})) {
-    run(std::move(action));
-  }
 }
 
 /// The next daemon cannot start, and so cannot feed the watchdog, until the write has ended.
@@ -217,11 +202,11 @@ void Node::await_disk() {
 }
 
 /// The next daemon probes the resources. It could not judge one that is half started or stopped.
+/// This one runs all further actions meanwhile, because the cluster may depend on them.
 void Node::hand_over() {
   if (role_->awaits_disk()) {
     host_.manager.notify("STATUS=Waiting for the configuration to be written to disk");
     phase_ = Phase::running;
-    run_postponed();
     await_disk();
     return;
   }

@@ -78,7 +78,6 @@ class Node {
   void shut_down();
   void hand_over();
   void await_disk();
-  void run_postponed();
 
   Host host_;
   Settings settings_;
@@ -96,7 +95,7 @@ class Node {
   Phase phase_ = Phase::running;
   bool is_exiting_ = false;
   std::size_t changing_ = 0;  ///< the running actions that change a resource's state
-  std::vector<controller::RunAction> postponed_;  ///< in case the restart becomes a stop
+
   WhileAlive while_alive_;
 };
 

@@ -11,7 +11,7 @@
 namespace mainstay::node {
 namespace {
 
-constexpr std::size_t kMaxRestartRecord = 16UL << 20U;
+constexpr std::size_t kMaxRestartRecord = 256UL << 20U;
 
 /// Empty if the old daemon has stopped its resources since, because it then left the cluster.
 Result<std::string> record_from_cib(const RestartFile& file, const std::string& node,

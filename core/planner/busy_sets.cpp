@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/base/format.h"
+#include "core/cib/evidence.h"
 #include "core/cib/unfinished.h"
 #include "core/planner/rules.h"
 
@@ -158,6 +159,31 @@ Waits for_interrupted_actions(const Draft& draft) {
                      "promoted until that node is probed or fenced",
                      entry.second, node)});
     }
+  }
+  return waits;
+}
+
+/// The scheduler would not notify the instances on such a node.
+Waits for_returning_daemons(const Draft& draft) {
+  Waits waits;
+  for (const std::string& node :
+       draft.ignores_sets() ? std::set<std::string>() : draft.situation().returning) {
+    std::set<std::string> instances;
+    for (const cib::ActiveResource& active : cib::active_resources(draft.document(), node)) {
+      instances.insert(model::without_number(active.resource));
+    }
+    const auto notifies_them = [&](const GraphAction& action) {
+      return (action.task == Task::notify ||
+              (changes_state(action.task) && meta_of(action, "notify") == "true")) &&
+             instances.contains(model::without_number(action.resource));
+    };
+    waits.push_back(
+        {Wait::Kind::forbidden,
+         draft.own_operations(notifies_them),
+         {},
+         formatted("the instances on {} must be notified, so their clones change only when its "
+                   "mainstayd returns or the node is fenced",
+                   node)});
   }
   return waits;
 }

@@ -13,10 +13,11 @@ using Rule = Waits (*)(const Draft&);
 
 /// Each rule sees the waits of those before it.
 // clang-format off
-constexpr std::array<Rule, 16> kRules{
+constexpr std::array<Rule, 17> kRules{
     for_busy_sets,
     for_impossible_actions,
     for_interrupted_actions,
+    for_returning_daemons,
 
     for_capacity,
     for_departures,

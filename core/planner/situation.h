@@ -50,6 +50,8 @@ struct Situation {
   std::vector<Unfinished> unfinished{};
   /// No action can be sent to these nodes.
   std::set<std::string> without_executor{};
+  /// Those of them whose daemon either returns or is fenced within a limited time.
+  std::set<std::string> returning{};
   /// The history of these nodes was erased while they kept their resources.
   std::set<std::string> restarted{};
   /// The guests whose connection cannot start until their container restarts.

@@ -9,7 +9,7 @@ mainstay_test(simulation_options LABEL simulation SOURCES generator/option_value
 add_executable(simulation_generated
   main.cpp run.cpp
   oracle/action_log.cpp oracle/causes.cpp oracle/configuration.cpp oracle/counters.cpp oracle/expectations.cpp
-  oracle/lasting_failures.cpp oracle/notification_check.cpp oracle/obstacles.cpp oracle/oracle.cpp oracle/order_check.cpp
+  oracle/lasting_failures.cpp oracle/notification_check.cpp oracle/obstacles.cpp oracle/oracle.cpp oracle/order_check.cpp oracle/outcome.cpp
   oracle/partition_check.cpp oracle/plans.cpp oracle/recovery_check.cpp oracle/scope.cpp oracle/status_check.cpp oracle/tally.cpp oracle/waivers.cpp
   world/administrator.cpp world/agent_host.cpp world/cib_command.cpp world/cluster_command.cpp world/corosync.cpp
   world/corosync_helper.cpp world/cpg_client.cpp world/daemon.cpp world/disk.cpp world/faults.cpp world/fence_agent.cpp

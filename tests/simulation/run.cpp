@@ -8,6 +8,7 @@
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/oracle/expectations.h"
 #include "tests/simulation/oracle/obstacles.h"
+#include "tests/simulation/oracle/outcome.h"
 #include "tests/simulation/oracle/partition_check.h"
 #include "tests/simulation/world/faults.h"
 
@@ -97,6 +98,8 @@ class Run {
     } else if (step.args.front() == "forget") {
       world_.oracle.clear_journal(id);
       world_.counters.clear();
+    } else if (step.args.front() == "outcome") {
+      print_to(stdout, "# OUTCOME {}\n", outcome_text(world_));
     } else if (step.args.front() == "every") {
       repeat_command(node, step, 1);
     } else if (!inject_fault(world_, node, step)) {

@@ -41,6 +41,11 @@ class Clients {
   /// In the order in which they came; none until this node is synced.
   std::vector<Event> release_held();
 
+  bool is_waiting(std::uint64_t request) const { return waiting_.contains(request); }
+  bool is_held(std::uint64_t request) const {
+    return is_waiting(request) && waiting_.at(request).stage == Stage::held;
+  }
+
   /// Sent through the order.
   void sent(std::uint64_t request) { waiting_[request] = {.stage = Stage::ordered}; }
   /// Came back and was applied; nothing has to be stored for it.

@@ -43,7 +43,8 @@ enum Timer : std::uint64_t {
   remote_heartbeat,
   result_batch,
   late_record,
-  setbacks
+  setbacks,
+  attribute_answer
 };
 
 class Context {

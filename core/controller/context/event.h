@@ -46,6 +46,11 @@ struct Restarted {
 /// so it stores nothing and proves nothing until its partition has all changes.
 struct StoreLost {};
 
+/// The answer to SaveDivergedCib, if it has succeeded.
+struct DivergedCibSaved {
+  std::string path;
+};
+
 /// Given every few seconds, so that a corosync that delivers nothing is noticed.
 struct Tick {};
 
@@ -171,6 +176,6 @@ using Event =
                  ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired, CibStored,
                  ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone, RequestFencing,
                  ConfirmFencing, ForgetFencings, ShutdownRequested, Restarted, StoreLost, Tick,
-                 LinkFrame, LinkClosed, PlanComputed, HandingOver>;
+                 LinkFrame, LinkClosed, PlanComputed, HandingOver, DivergedCibSaved>;
 
 }  // namespace mainstay::controller

@@ -46,6 +46,8 @@ struct Receiving {
   bool was_apart = false;
   bool knows_all = false;                          ///< as in InCluster, of the state that won
   std::vector<std::uint32_t> unsynced_nodes = {};  ///< as in InCluster
+  std::uint32_t configuration_from = 0;            ///< as in InCluster
+  bool keeps_configuration = false;  ///< that member's configuration includes this node's
   std::deque<std::pair<std::uint32_t, Envelope>> after = {};
 };
 
@@ -70,6 +72,8 @@ struct InCluster {
   std::vector<std::uint32_t> unsynced_nodes = {};
   std::optional<TimePoint> silent_since = {};  ///< hosts that may know more, as the DC has seen it
   std::optional<Admission> admission = {};
+  /// Nothing is planned, changed or stored until this member has sent AdoptConfiguration.
+  std::uint32_t configuration_from = 0;
 };
 
 /// Stops all resources without the other nodes, as a cluster of one whose messages return

@@ -36,8 +36,9 @@ class Place {
   /// Takes part in the cluster's decisions, be it a cluster of one.
   bool synced() const {
     const auto* cluster = in<InCluster>();
-    return in<LocalShutdown>() != nullptr || (cluster != nullptr && !is_behind_ &&
-                                              (!cluster->admission || cluster->admission->overdue));
+    return in<LocalShutdown>() != nullptr ||
+           (cluster != nullptr && !is_behind_ && cluster->configuration_from == 0 &&
+            (!cluster->admission || cluster->admission->overdue));
   }
 
   void enter(Phase phase) {

@@ -25,6 +25,73 @@ auto rank(const Component& component) {
                          -static_cast<std::int64_t>(component.members.front()));
 }
 
+auto configuration_rank(const Component& component) {
+  const Offer& offer = *component.offer;
+  return std::make_tuple(offer.quorate && !offer.is_forced, offer.version.admin_epoch,
+                         offer.is_forced, rank(component));
+}
+
+/// A descendant has every change of its ancestor, so it takes that one's place.
+void choose_configuration(SyncResult& result, const std::map<std::uint64_t, Component>& components,
+                          const Component& winner) {
+  const Component* chosen = nullptr;
+  for (std::size_t step = 0; step < components.size(); ++step) {
+    const Component* best = nullptr;
+    for (const auto& [digest, each] : components) {
+      if ((chosen == nullptr || cib::is_ancestor(chosen->offer->lineage, each.offer->lineage)) &&
+          (best == nullptr || configuration_rank(*best) < configuration_rank(each))) {
+        best = &each;
+      }
+    }
+    chosen = best == nullptr ? chosen : best;
+  }
+  result.lineage = winner.offer->lineage;
+  const cib::Lineage& lineage = chosen->offer->lineage;
+  if (!lineage.empty() && (result.lineage.empty() || lineage.back() != result.lineage.back())) {
+    result.configuration_from = chosen->members.front();
+    result.chosen_lineage = lineage;
+  }
+}
+
+/// Whether no daemon has continued the cluster beyond this snapshot, as far as the offers show.
+bool is_last_state(const Resumable& state, const std::map<std::uint32_t, Offer>& offers) {
+  const auto has_ended_before = [&](std::uint32_t member) {
+    const auto offer = offers.find(member);
+    return offer != offers.end() && offer->second.restart && offer->second.restart->resumable &&
+           offer->second.restart->resumable->position <= state.position;
+  };
+  const auto has_not_joined_since = [&](const auto& entry) {
+    const auto& [id, offer] = entry;
+    return offer.seniority.empty() &&
+           (offer.restart
+                ? state.sessions.contains(id) && state.sessions.at(id) == offer.restart->session
+                : !offer.has_been_member);
+  };
+  return std::ranges::all_of(state.members, has_ended_before) &&
+         std::ranges::all_of(offers, has_not_joined_since);
+}
+
+/// All daemons have restarted. One of them may have the whole state of their cluster.
+void resume_if_possible(SyncResult& result, const std::map<std::uint32_t, Offer>& offers) {
+  const auto state_of = [&](std::uint32_t id) -> const Resumable* {
+    const std::optional<RestartRecord>& record = offers.at(id).restart;
+    return record && record->resumable ? &*record->resumable : nullptr;
+  };
+  const auto found = std::ranges::find_if(result.winners, [&](std::uint32_t id) {
+    return state_of(id) != nullptr && is_last_state(*state_of(id), offers);
+  });
+  if (found == result.winners.end()) {
+    return;
+  }
+  const std::uint32_t heir = *found;
+  result.resumes = true;
+  result.winners = {heir};
+  result.quorate = state_of(heir)->knows_all;
+  result.sender = offers.size() > 1 ? heir : 0;
+  result.idle_remotes.clear();
+  std::ranges::stable_partition(result.seniority, [&](std::uint32_t id) { return id == heir; });
+}
+
 /// The cluster forgets whom it has fenced when all survivors reboot, but their disks still show
 /// that they were confirmed in a later ring. A joiner that has missed that ring without leaving
 /// cleanly was to be fenced.
@@ -64,6 +131,9 @@ std::vector<std::string> resources_on(const Offer& joiner,
 void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offers) {
   const bool inherits = supports(result.level, Feature::inherited_state);
   for (const auto& [id, joiner] : result.joiners) {
+    if (offers.at(id).has_been_member) {
+      result.survivors.insert(id);
+    }
     result.started[id] = resources_on(offers.at(id), offers);
     if (inherits && !result.quorate && std::ranges::count(result.winners, id) == 0 &&
         has_missed_ring(offers.at(id), result.accepted)) {
@@ -185,8 +255,15 @@ SyncResult SyncRound::decide() const {
     result.fenced.clear();  // a confirmed winner has newer knowledge
   }
   add_evidence(result, offers_);
+  if (supports(result.level, Feature::lineage)) {
+    choose_configuration(result, components, winner->second);
+  }
   if (components.size() > 1) {
     result.sender = *std::find_if(result.seniority.begin(), result.seniority.end(), won);
+  }
+  if (supports(result.level, Feature::resumed_state) && result.is_new_cluster &&
+      result.configuration_from == 0) {
+    resume_if_possible(result, offers_);
   }
   return result;
 }

@@ -34,6 +34,13 @@ struct SyncResult {
   std::map<std::uint32_t, std::vector<std::string>> started;  ///< of joiners; see Offer
   std::map<std::string, std::string> idle_remotes;            ///< see IdleRemotes
   std::set<std::uint32_t> without_store;                      ///< see StoreLost
+  std::set<std::uint32_t> survivors;  ///< the joiners that were members before on this boot
+  /// The only winner continues from the snapshot of its previous daemon.
+  bool resumes = false;
+  cib::Lineage lineage;  ///< of the winners
+  /// The member whose configuration replaces that of the winners; 0 if theirs stays.
+  std::uint32_t configuration_from = 0;
+  cib::Lineage chosen_lineage;  ///< of that member
 };
 
 class SyncRound {
@@ -60,6 +67,10 @@ class SyncRound {
   /// most nodes had, else the newest configuration, else of a running cluster, else of the most
   /// members, else the most updates, else the lowest id. A higher admin_epoch comes before all but
   /// the first.
+  ///
+  /// The configuration is that of the winners, with two exceptions. That of a cluster with a forced
+  /// quorum yields only to a higher admin_epoch and to a quorum that was not forced. And no
+  /// configuration wins against its own descendant.
   SyncResult decide() const;
 
  private:

@@ -36,7 +36,7 @@ std::size_t limit_of(const cib::Document& cib, const std::string& option, std::s
   return value == 0 ? fallback : std::min(value, fallback);
 }
 
-/// An action can wait in its node's queue behind a monitor, so a short delay would cause failures.
+/// A node reports a queue only after some time, so a short delay would cause failures.
 Duration answer_grace(const cib::Document& cib) {
   return std::max(Duration{60'000}, cib::cluster_duration(cib, "cluster-delay"));
 }
@@ -57,11 +57,12 @@ ActionBudget budget_of(const Context& node) {
   return budget;
 }
 
-std::set<std::string_view> nodes_with_turns(const Attributes& attributes) {
+std::set<std::string_view> nodes_with_queues(const Attributes& attributes) {
   static const std::string turn = model::kTurnAttribute;
+  static const std::string backlog = model::kBacklogAttribute;
   std::set<std::string_view> names;
   for (const auto& [name, values] : attributes.private_values()) {
-    if (values.contains(turn)) {
+    if (values.contains(turn) || values.contains(backlog)) {
       names.insert(name);
     }
   }
@@ -235,7 +236,9 @@ void DesignatedController::record_owed() {
 }
 
 bool DesignatedController::delivered(const DispatchedAction& action) {
-  owed_.note_sent(action);
+  if (action.task == Task::notify && !returning_nodes(node_).contains(action.node)) {
+    owed_.note_sent(action.key);
+  }
   return delivered(action.key);
 }
 
@@ -460,13 +463,15 @@ planner::Situation DesignatedController::situation(bool alone) {
   planner::Situation known{
       .unfinished = own.transitions.hand_over(node_.in_flight(), owed_, former_relations_),
       .without_executor = nodes_without_executor(node_, alone),
+      .returning = returning_nodes(node_),
       .restarted = own.unprobed_remotes,
       .unseen_hosts = unseen_hosts(node_),
       .has_uncertain_remotes = holds_starts_,
       .fencings = fencer_.state_for_plan(),
       .migrations = migrations_};
   for (const auto& [id, member] : node_.nodes().members()) {
-    if (node_.nodes().has_restarted(id) && own.probed[id] != member.session) {
+    const bool has_inherited = node_.nodes().has_restarted(id) || !node_.place().was_in_cluster();
+    if (has_inherited && own.probed[id] != member.session) {
       known.restarted.insert(member.name);
     }
   }
@@ -649,8 +654,12 @@ void DesignatedController::note_warnings(const planner::Plan& plan) {
 
 void DesignatedController::dispatch(Transition::Only only) {
   Term& own = *term_;
-  std::vector<DispatchedAction> due = owed_.due(
-      node_.in_flight(), [&](const std::string& key) { return own.transitions.will_send(key); });
+  const std::set<std::string> away =
+      owed_.all().empty() ? std::set<std::string>() : returning_nodes(node_);
+  std::vector<DispatchedAction> due =
+      owed_.due(node_.in_flight(), [&](const DispatchedAction& each) {
+        return own.transitions.will_send(each.key) || away.contains(each.node);
+      });
   if (due.empty() && std::ranges::none_of(own.transitions, &Transition::has_ready)) {
     return;
   }
@@ -798,11 +807,11 @@ void DesignatedController::watch_lost() {
   }
 }
 
-/// An action that may be waiting behind a command's turn has no deadline until that turn has ended.
-/// A stop would otherwise fail, and its node be fenced, because of a slow `debug-start`.
+/// An action that may be waiting in its node's queue has no deadline until it can run. A stop would
+/// otherwise fail, and its node be fenced, because of another slow action or a `debug-start`.
 void DesignatedController::watch_deadlines() {
   std::map<std::string, TimePoint>& deadlines = term_->deadlines;
-  const auto delayed = nodes_with_turns(node_.attributes());
+  const auto delayed = nodes_with_queues(node_.attributes());
   std::optional<Duration> grace;
   // Both are in the order of their keys, and this follows every message: one walk, no search.
   auto known = deadlines.begin();

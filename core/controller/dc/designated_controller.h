@@ -62,7 +62,8 @@ class DesignatedController {
   /// Advances the plan, or causes a new one if the result is not expected.
   void take_result(const OperationResult& result);
   void take_check(const OperationResult& result);
-  /// For a message of another member.
+  const std::vector<DispatchedAction>& owed() const { return owed_.all(); }
+  /// For those that this DC has not recorded itself.
   void take_owed(const OweNotifications& message);
   /// Whether a plan expects the end of that action or fencing operation.
   bool awaits(const std::string& key) const;

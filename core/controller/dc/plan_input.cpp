@@ -84,6 +84,16 @@ std::set<std::string> nodes_without_executor(const Context& node, bool alone) {
   return names;
 }
 
+std::set<std::string> returning_nodes(const Context& node) {
+  std::set<std::string> names;
+  for (const auto& [id, member] : node.nodes().lost()) {
+    if (!cib::is_in_maintenance(node.cib(), member.name)) {
+      names.insert(member.name);
+    }
+  }
+  return names;
+}
+
 std::vector<planner::UnseenHost> unseen_hosts(const Context& node) {
   const ClusterNodes& nodes = node.nodes();
   std::vector<planner::UnseenHost> hosts;

@@ -17,6 +17,7 @@ namespace mainstay::controller {
 std::optional<cib::Document> document_for_plan(const Context& node, bool alone);
 /// See planner::Situation.
 std::set<std::string> nodes_without_executor(const Context& node, bool alone);
+std::set<std::string> returning_nodes(const Context& node);
 std::vector<planner::UnseenHost> unseen_hosts(const Context& node);
 
 }  // namespace mainstay::controller

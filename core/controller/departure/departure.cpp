@@ -30,8 +30,8 @@ void Departure::request() {
     }
     return;
   }
-  if (!node_.place().was_in_cluster()) {
-    leave("");  // nothing was ever started by this process
+  if (!node_.place().was_in_cluster() && parts_.predecessor.started().empty()) {
+    leave("");  // Nothing runs here.
     return;
   }
   begin();
@@ -182,7 +182,8 @@ void Departure::begin_local_shutdown(std::optional<OutageDeadlines> missed) {
   const Member alone{.name = node_.self().name, .session = instance_ + "/alone", .leaving = false};
   parts_.place.begin_session(alone);
   parts_.contact.note_delivery();
-  parts_.replica.stand_alone(node_.self().id, alone, parts_.local.unfinished_changes());
+  parts_.replica.stand_alone(node_.self().id, alone, parts_.local.unfinished_changes(),
+                             parts_.predecessor.started());
   start_over();
   parts_.dc.resign();  // The results that it waited for will not arrive.
 }
@@ -249,8 +250,9 @@ void Departure::leave(const std::string& why_early) {
   const Left left{.was_fenced = local_shutdown != nullptr && local_shutdown->fenced,
                   .watchdog_withdrawn = why_early.empty() && parts_.watchdog.is_withdrawn()};
   parts_.clients.refuse_all("this node is shutting down");
+  const bool has_acted = node_.place().was_in_cluster() || local_shutdown != nullptr;
   parts_.place.enter(Terminated{});
-  if (node_.place().was_in_cluster()) {
+  if (has_acted) {
     node_.emit(SaveRestartRecord{});
   }
   node_.emit(left);

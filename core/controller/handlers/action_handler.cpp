@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/history.h"
+#include "core/cib/kept_failures.h"
 #include "core/cib/query.h"
 #include "core/controller/replica/operation_records.h"
 #include "core/model/operation_codes.h"
@@ -97,6 +98,18 @@ void ActionHandler::note_result(const OperationResult& result) {
              good || probe ? "action completed" : "action failed", std::move(fields));
 }
 
+/// If a resource has lost its role while its daemon restarted, that is a failure. The probe is
+/// recorded with that role, so that the monitor reports the failure and its on-fail applies.
+std::optional<int> ActionHandler::lost_role(const OperationResult& result) const {
+  const DispatchedAction& action = result.action;
+  if (!is_probe(action) || !node_.supports(Feature::resumed_state) ||
+      !(is_expected(result, model::kOcfNotRunning) || is_expected(result, model::kOcfOk))) {
+    return std::nullopt;
+  }
+  const std::optional<int> role = cib::kept_role(node_.cib(), action.node, action.resource);
+  return role == result.rc ? std::nullopt : role;
+}
+
 void ActionHandler::apply(WallTime sent, const OperationResult& message) {
   if (!node_.supports(Feature::outages)) {
     record(sent, message);
@@ -109,7 +122,11 @@ void ActionHandler::apply(WallTime sent, const OperationResult& message) {
                                       model::outage_attribute(message.action.resource));
     };
     const bool had_outage = has_outage();
-    if (message.failure_kind == model::FailureKind::impaired) {
+    if (const std::optional<int> role = lost_role(message)) {
+      OperationResult unchanged = message;
+      unchanged.rc = *role;
+      record(sent, unchanged);
+    } else if (message.failure_kind == model::FailureKind::impaired) {
       record(sent, as_intact(message));
     } else {
       record(sent, message);
@@ -126,13 +143,16 @@ void ActionHandler::record(WallTime sent, const OperationResult& message) {
                                       action.interval.count());
   const bool may_count = !is_expected(message);
   const auto failures = may_count ? node_.attributes().value(action.node, count) : std::nullopt;
-  parts_.replica.apply(message, sent);
+  const bool shows_failure = parts_.replica.apply(message, sent);
   if (may_count && node_.attributes().value(action.node, count) != failures) {
     parts_.attributes.announce(action.node, count);
   }
   parts_.migrations.note_end(action);
   note_result(message);
   parts_.dc.take_result(message);
+  if (shows_failure) {
+    parts_.dc.replan();
+  }
 }
 
 void ActionHandler::apply(const OperationCancelled& message) {

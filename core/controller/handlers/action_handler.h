@@ -28,6 +28,7 @@ class ActionHandler {
   void apply(WallTime sent, const OperationLost& message);
 
  private:
+  std::optional<int> lost_role(const OperationResult& result) const;
   void dispatch(const DispatchedAction& action, bool is_check);
   void record(WallTime sent, const OperationResult& message);
   void note_result(const OperationResult& result);

@@ -12,6 +12,8 @@
 namespace mainstay::controller {
 namespace {
 
+constexpr Duration kAttributeAnswer{500};
+
 /// The update's own delay, or else the longest one that a node has set for the attribute.
 Duration dampening_of(const model::AttributeUpdate& update, const Replica& replica) {
   Duration delay = update.dampening;
@@ -29,29 +31,86 @@ Duration dampening_of(const model::AttributeUpdate& update, const Replica& repli
 
 }  // namespace
 
-void AttributeHandler::on(const ChangeAttribute& event) {
-  if (!parts_.clients.accept(event)) {
-    return;
-  }
-  const std::string& node = event.node.empty() ? node_.self().name : event.node;
+const std::string& AttributeHandler::target_of(const ChangeAttribute& event) const {
+  return event.node.empty() ? node_.self().name : event.node;
+}
+
+Status AttributeHandler::check(const ChangeAttribute& event) const {
+  const std::string& node = target_of(event);
   // A node_state would make the scheduler take an unseen remote node for clean.
   if (node_.remotes().is_remote(node) && node_.remotes().find(node) == nullptr) {
-    node_.emit(Reply{event.request,
-                     fail(Errc::unavailable,
-                          "remote node " + node + " is offline. Set a permanent attribute instead"),
-                     {}});
-    return;
+    return fail(Errc::unavailable,
+                "remote node " + node + " is offline. Set a permanent attribute instead");
   }
   if (!node_.remotes().is_remote(node) && !cib::lists_node(node_.cib(), node)) {
-    node_.emit(
-        Reply{event.request, fail(Errc::not_found, "the cluster has no node named " + node), {}});
-    return;
+    return fail(Errc::not_found, "the cluster has no node named " + node);
   }
-  if (!parts_.clients.permit(
-          event.request,
-          cib::may_set_attribute(node_.cib(), node, event.update.name, event.user))) {
-    return;
+  return cib::may_set_attribute(node_.cib(), node, event.update.name, event.user);
+}
+
+void AttributeHandler::on(const ChangeAttribute& event) {
+  if (parts_.clients.accept(event) && parts_.clients.permit(event.request, check(event))) {
+    parts_.clients.sent(event.request);
+    if (!write(event)) {
+      parts_.clients.done(event.request, "the value is written after the dampening delay");
+    }
   }
+  if (parts_.clients.is_waiting(event.request)) {
+    unanswered_.emplace_back(node_.now().steady + kAttributeAnswer, event);
+    node_.emit(ArmTimer{Timer::attribute_answer, unanswered_.front().first});
+  }
+}
+
+void AttributeHandler::advance() {
+  if (node_.is<InCluster>()) {
+    for (const ChangeAttribute& event : std::exchange(queued_, {})) {
+      if (check(event)) {
+        write(event);
+      }
+    }
+  }
+  const std::size_t before = unanswered_.size();
+  for (; !unanswered_.empty(); unanswered_.pop_front()) {
+    const auto& [due, event] = unanswered_.front();
+    if (!parts_.clients.is_waiting(event.request)) {
+      continue;
+    }
+    if (node_.now().steady < due) {
+      break;
+    }
+    answer_early(event);
+  }
+  if (before != unanswered_.size()) {
+    node_.emit(unanswered_.empty()
+                   ? Effect(CancelTimer{Timer::attribute_answer})
+                   : Effect(ArmTimer{Timer::attribute_answer, unanswered_.front().first}));
+  }
+}
+
+/// A member's messages keep their order, so the write precedes the result of the agent's action.
+void AttributeHandler::answer_early(const ChangeAttribute& event) {
+  const model::AttributeUpdate& update = event.update;
+  if (parts_.clients.is_held(event.request)) {
+    const Status allowed = queued_.size() < kMaxQueued
+                               ? check(event)
+                               : fail(Errc::limit_exceeded, "too many attributes are queued");
+    if (!allowed) {
+      return;  // Only the cluster's state can decide that.
+    }
+    node_.is<InCluster>() ? static_cast<void>(write(event)) : queued_.push_back(event);
+  }
+  // If this node loses the next join round, it sends its own values again.
+  if (target_of(event) == node_.self().name && !update.value.value_or("").starts_with("value+")) {
+    parts_.attributes.own().adopt(update.name, update.value,
+                                  update.is_private || node_.attributes().is_private(update.name));
+  }
+  parts_.clients.done(event.request, "the value is written when the cluster responds");
+  parts_.clients.forget(event.request);
+}
+
+/// False if no message carries the request, because the value is dampened.
+bool AttributeHandler::write(const ChangeAttribute& event) {
+  const std::string& node = target_of(event);
   model::AttributeUpdate update = event.update;
   update.dampening = std::min(dampening_of(update, node_.replica()), kMaxDampening);
   const bool is_dampened = update.dampening > Duration{0};
@@ -64,16 +123,14 @@ void AttributeHandler::on(const ChangeAttribute& event) {
     if (is_own) {
       parts_.attributes.set(update);
     }
-    node_.emit(
-        Reply{event.request, std::nullopt, "the value is written after the dampening delay"});
-    return;
+    return false;
   }
-  parts_.clients.sent(event.request);
   node_.send(NodeAttribute{node, update.name, update.value, event.request, update.is_private,
                            cluster_dampens ? update.dampening : Duration{0}});
+  return true;
 }
 
-void AttributeHandler::apply(std::uint32_t from, const NodeAttribute& message) {
+void AttributeHandler::apply(std::uint32_t from, WallTime sent, const NodeAttribute& message) {
   const std::uint64_t before = node_.replica().position();
   if (message.request != 0 && from == node_.self().id) {
     node_.emit(ValuesChanged{
@@ -93,6 +150,9 @@ void AttributeHandler::apply(std::uint32_t from, const NodeAttribute& message) {
       parts_.dc.attribute_changed(message.node, message.name);
     }
   }
+  if (message.request != 0) {
+    parts_.replica.note_writer(message, node_.name_of(from), sent);
+  }
   const bool counted = value != message.value;
   if ((message.request != 0 || counted) && message.node == node_.self().name) {
     parts_.attributes.own().adopt(message.name, value, node_.attributes().is_private(message.name));
@@ -109,7 +169,7 @@ void AttributeHandler::apply(std::uint32_t from, const NodeAttribute& message) {
 
 void AttributeHandler::apply(std::uint32_t from, const WriteDampened& message) {
   for (const NodeAttribute& update : parts_.replica.take_dampened(message)) {
-    apply(from, update);
+    apply(from, {}, update);
   }
 }
 

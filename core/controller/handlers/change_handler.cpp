@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/change_text.h"
+#include "core/cib/query.h"
 
 namespace mainstay::controller {
 namespace {
@@ -124,7 +125,7 @@ Status ChangeHandler::apply_and_record(std::uint32_t from, WallTime sent, const 
   }
   const FormerRelations::Snapshot relations =
       may_configure(message) ? parts_.dc.relations_before_change() : nullptr;
-  Status done = parts_.replica.apply(message, sent);
+  Status done = parts_.replica.apply(message, sent, node_.nodes().members().at(from).session);
   parts_.dc.relations_may_differ(relations);
   if (done && before) {
     node_.emit(
@@ -153,6 +154,41 @@ void ChangeHandler::apply(std::uint32_t from, WallTime sent, const EditCib& mess
   answer_change(from, message.request, done,
                 node_.replica().configurations().digest() != before ||
                     touches(message.change, "/cib/configuration") || !message.once.empty());
+}
+
+/// The configuration that does not stay is saved, unless the other one includes it.
+void ChangeHandler::apply(std::uint32_t from, WallTime sent, const AdoptConfiguration& message) {
+  if (!parts_.join.take_configuration_of(from)) {
+    return;
+  }
+  const cib::Version ours = node_.cib().version();
+  const bool is_included =
+      cib::is_ancestor(message.replaces, message.lineage) || cib::is_unconfigured(node_.cib());
+  const bool saves = !is_included && node_.nodes().seniority().front() == node_.self().id;
+  std::string replaced = saves ? node_.cib().configuration_text() : "";
+  const FormerRelations::Snapshot relations = parts_.dc.relations_before_change();
+  if (const Status done = parts_.replica.apply(message, sent); !done) {
+    if (from == node_.self().id) {
+      parts_.join.save_diverged(message.xml, done.error().context);
+    }
+    return;
+  }
+  parts_.dc.relations_may_differ(relations);
+  node_.note(LogLevel::notice, "cib_adopted", "using the configuration of a node that has joined",
+             {{"node", node_.name_of(from)}, {"version", node_.cib().version().text()}});
+  parts_.history.add(model::observed::CibChanged{
+      "", node_.name_of(from), node_.cib().version().text(), "use the configuration of this node"});
+  if (!is_included) {
+    parts_.clients.lost("the cluster uses the configuration of " + node_.name_of(from));
+  }
+  if (saves) {
+    parts_.join.save_diverged(std::move(replaced),
+                              formatted("the configuration of {} has replaced configuration {}",
+                                        node_.name_of(from), ours.text()));
+  }
+  node_.emit(ListStarted{});
+  parts_.sessions.align_all();
+  parts_.local.align_monitors_with_history();
 }
 
 void ChangeHandler::apply(std::uint32_t from, WallTime sent, const SwapCib& message) {

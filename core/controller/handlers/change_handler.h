@@ -21,7 +21,7 @@ class ChangeHandler {
     RemoteSessions& sessions;
     DesignatedController& dc;
     LocalActions& local;
-    const Join& join;
+    Join& join;
   };
   ChangeHandler(Context& node, Parts parts) : node_(node), parts_(parts) {}
 
@@ -29,6 +29,7 @@ class ChangeHandler {
   void on(const ReplaceCib& event);
   void apply(std::uint32_t from, WallTime sent, const EditCib& message);
   void apply(std::uint32_t from, WallTime sent, const SwapCib& message);
+  void apply(std::uint32_t from, WallTime sent, const AdoptConfiguration& message);
 
  private:
   Status check_new_remotes(const std::function<Result<cib::Document>()>& changed) const;

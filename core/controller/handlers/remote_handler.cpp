@@ -78,7 +78,7 @@ void RemoteHandler::apply(std::uint32_t from, WallTime sent, const RemoteReport&
   } else if (const auto* cancelled = std::get_if<OperationCancelled>(checked)) {
     parts_.actions.apply(*cancelled);
   } else if (const auto* attribute = std::get_if<NodeAttribute>(checked)) {
-    parts_.attributes.apply(from, *attribute);
+    parts_.attributes.apply(from, sent, *attribute);
   }
 }
 

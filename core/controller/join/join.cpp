@@ -2,6 +2,7 @@
 #include "core/controller/join/join.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/base/format.h"
 #include "core/cib/query.h"
@@ -38,6 +39,18 @@ std::vector<std::uint32_t> stayed(const model::View& before, const model::View& 
 
 bool contains(const std::vector<std::uint32_t>& ids, std::uint32_t id) {
   return std::find(ids.begin(), ids.end(), id) != ids.end();
+}
+
+/// A daemon that leaves may not have received these.
+std::vector<DispatchedAction> unconfirmed_notifications(const InFlight& in_flight,
+                                                        const std::string& node) {
+  std::vector<DispatchedAction> found;
+  for (const auto& [key, action] : in_flight) {
+    if (is_notification(action, "post") && action.node == node) {
+      found.push_back(action);
+    }
+  }
+  return found;
 }
 
 /// The winners would remember the fencing of a node that they have followed through the restart of
@@ -117,10 +130,9 @@ void Join::change_view(const model::View& view) {
     for (const auto& [id, member] : node_.nodes().members()) {
       if (!contains(remaining, id)) {
         gone.push_back(id);
-        parts_.storage.forget(id);
       }
     }
-    parts_.replica.depart(gone);
+    remove_members(gone);
   }
   const bool somebody_new = std::any_of(
       node_.view().members.begin(), node_.view().members.end(),
@@ -128,6 +140,40 @@ void Join::change_view(const model::View& view) {
   if (cluster == nullptr || cluster->admission || somebody_new || after_gap || can_raise_level()) {
     begin_round(ballot_ + 1);
   }
+}
+
+void Join::remove_members(const std::vector<std::uint32_t>& gone) {
+  InCluster& cluster = *parts_.place.in<InCluster>();
+  for (const std::uint32_t id : gone) {
+    parts_.storage.forget(id);
+    if (node_.supports(Feature::owed_notifications)) {
+      parts_.dc.take_owed({unconfirmed_notifications(node_.in_flight(), node_.name_of(id))});
+    }
+    cluster.configuration_from = cluster.configuration_from == id ? 0 : cluster.configuration_from;
+  }
+  parts_.replica.depart(gone);
+}
+
+void Join::drop_silent(const MemberSilent& silent) {
+  const auto member = node_.nodes().members().find(silent.node);
+  if (!node_.is<InCluster>() || member == node_.nodes().members().end() ||
+      member->second.session != silent.session) {
+    return;
+  }
+  node_.note(LogLevel::error, "member_silent",
+             "mainstayd on a node does not respond; the cluster continues without it",
+             {{"node", member->second.name}});
+  if (silent.node != node_.self().id) {
+    remove_members({silent.node});
+    parts_.dc.replan();
+    return;
+  }
+  const model::View view = node_.view();
+  if (const std::optional<RestartRecord>& record = parts_.recorder.saved()) {
+    parts_.predecessor.take_over(*record, node_.now().wall);
+  }
+  leave_cluster({}, "mainstayd was stalled, and joins the cluster again");
+  change_view(view);
 }
 
 /// The level changes only in a round, so one is due when the last member of an older release left.
@@ -158,20 +204,25 @@ void Join::disconnect(const Disconnected& event) {
   node_.note(LogLevel::error, "corosync_lost",
              "lost the connection to corosync; resources keep running for now",
              {{"reason", event.reason}});
-  parts_.place.enter(OutOfCluster{missed});
+  leave_cluster({missed}, "mainstayd lost the connection to corosync (" + event.reason + ")");
+  parts_.transport.clear();
+  if (parts_.departure.is_leaving()) {
+    parts_.departure.begin_local_shutdown();
+  }
+}
+
+void Join::leave_cluster(OutOfCluster next, const std::string& why) {
+  parts_.place.enter(next);
   parts_.place.set_behind(false);
   parts_.contact.note_delivery();
   parts_.storage.forget_all();
   parts_.place.change_view({});
-  parts_.transport.clear();
+  parts_.transport.drop_queued();
   parts_.replica.forget_cluster();
   parts_.departure.start_over();
   node_.emit(parts_.local.abandon());
-  parts_.clients.refuse_all("mainstayd lost the connection to corosync (" + event.reason + ")");
+  parts_.clients.refuse_all(why);
   node_.emit(CancelTimer{Timer::sync_watch});
-  if (parts_.departure.is_leaving()) {
-    parts_.departure.begin_local_shutdown();
-  }
 }
 
 /// The executor's records are the evidence for earlier daemons, and the replica for this one.
@@ -227,14 +278,18 @@ Offer Join::make_offer() const {
       .level = level_,
       .accepted = node_.replica().configurations().accepted(),
       .restart = parts_.predecessor.record_to_offer(),
-      .store_lost = parts_.authority.is_store_lost(),
+      .store_lost = !parts_.authority.is_witness(),
       .fenced = node_.nodes().fenced(),
       .uses_remotes =
           cluster != nullptr && node_.remotes().idle().size() < node_.remotes().all().size(),
       .started = started_to_offer(),
       .has_been_member = node_.place().was_in_cluster() || parts_.predecessor.exists(),
       .idle_remotes = parts_.predecessor.idle_remotes_to_offer(),
-      .migrations = parts_.migrations.all()};
+      .migrations = parts_.migrations.all(),
+      .lineage = supports(level_, Feature::lineage) && !has_no_configuration(node_.replica())
+                     ? node_.replica().configurations().lineage()
+                     : cib::Lineage(),
+      .is_forced = supports(level_, Feature::lineage) && parts_.authority.is_forced()};
 }
 
 /// The round under way, if any.
@@ -280,12 +335,21 @@ bool Join::all_hosts_are_there() const {
                      [&](const auto& node) { return contains(members, node.id); });
 }
 
+/// The state of the previous daemon shows that no other member is to be expected.
+bool Join::can_resume() const {
+  const std::optional<RestartRecord> record = parts_.predecessor.record_to_offer();
+  const std::vector<std::uint32_t> present = ids_of(node_.view().members);
+  return record && record->resumable &&
+         std::ranges::all_of(record->resumable->sessions,
+                             [&](const auto& each) { return contains(present, each.first); });
+}
+
 void Join::offer_when_met() {
   auto* joining = parts_.place.in<Joining>();
   if (joining == nullptr || joining->offered) {
     return;
   }
-  if (all_hosts_are_there() || joining->listens_until <= node_.now().steady) {
+  if (all_hosts_are_there() || can_resume() || joining->listens_until <= node_.now().steady) {
     joining->offered = true;
     node_.send(make_offer());
   } else {
@@ -362,9 +426,26 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   if (joiner != result.joiners.end()) {
     reset_joiner(joiner->second);
   }
+  std::vector<DispatchedAction> owed;
+  if (result.resumes) {
+    Predecessor::Resumed state = parts_.predecessor.take_state();
+    parts_.replica = std::move(state.replica);
+    owed = std::move(state.owed);
+    for (const auto& [id, member] : node_.nodes().members()) {
+      std::ranges::move(unconfirmed_notifications(node_.in_flight(), member.name),
+                        std::back_inserter(owed));
+    }
+    parts_.replica.resume();
+  }
   std::set<std::string> suspects = suspected_joiners(parts_.replica, result);
   parts_.replica.admit(result.joiners, result.seniority, result.level, result.accepted,
                        result.restarts, result.started);
+  if (result.is_new_cluster && supports(result.level, Feature::lineage)) {
+    parts_.replica.set_lineage(result.lineage);
+  }
+  for (const auto& [id, member] : result.joiners) {
+    parts_.replica.renew_foreign_values(member.name, result.survivors.contains(id));
+  }
   parts_.replica.learn_of_idle_remotes(result.idle_remotes);
   parts_.replica.miss(silent);
   learn_of_fencings(parts_.replica, result, std::move(suspects));
@@ -372,13 +453,14 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
     node_.send(Snapshot{result.round, node_.replica().encode()}, false);
   }
   const std::optional<RestartRecord> restart = parts_.predecessor.record_to_offer();
-  if (restart && !restart->tickets.empty()) {  // ordered before the first plan
+  if (restart && !restart->tickets.empty() && !result.resumes) {  // ordered before the first plan
     node_.send_edit(cib::restore_tickets(restart->tickets, node_.now().wall));
   }
   // The disk shows that the previous daemon was confirmed in this same ring.
   const bool was_sole_survivor =
       node_.view().hosts.size() == 1 && result.accepted.ring == node_.view().ring_seq;
-  enter_cluster(result.quorate || was_sole_survivor, unsynced_nodes);
+  enter_cluster(result.quorate || was_sole_survivor, unsynced_nodes, result.configuration_from);
+  parts_.dc.take_owed({std::move(owed)});
 }
 
 /// A new history: what ran before is found by probes.
@@ -400,15 +482,25 @@ void Join::reset_joiner(const Member& self) {
 
 void Join::lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes) {
   const auto* joining = parts_.place.in<Joining>();
+  const cib::Lineage& own = node_.replica().configurations().lineage();
+  const bool is_chosen = result.configuration_from == node_.self().id;
+  const bool keeps_configuration = is_chosen || (result.configuration_from != 0 &&
+                                                 (own.back() == result.chosen_lineage.back() ||
+                                                  cib::is_ancestor(own, result.chosen_lineage)));
   parts_.place.enter(Receiving{.round = result.round,
                                .was_apart = joining == nullptr || joining->was_apart,
                                .knows_all = result.quorate,
-                               .unsynced_nodes = unsynced_nodes});
+                               .unsynced_nodes = unsynced_nodes,
+                               .configuration_from = result.configuration_from,
+                               .keeps_configuration = keeps_configuration});
   parts_.clients.lost("this node is adopting the state of another partition");
   parts_.transport.drop_queued();
   parts_.storage.forget_all();
   parts_.replica.forget_cluster();
   reset_joiner(result.joiners.at(node_.self().id));
+  if (is_chosen) {
+    node_.send(AdoptConfiguration{node_.cib().configuration_text(), own, result.lineage});
+  }
   node_.arm(Timer::sync_watch, kSyncTimeout);
 }
 
@@ -425,11 +517,34 @@ Join::Kept Join::receive_snapshot(const Snapshot& snapshot) {
     begin_round(ballot_ + 1);
     return {};
   }
-  keep_aside_if_diverged(*cluster, receiving->was_apart);
+  if (!receiving->keeps_configuration) {
+    keep_aside_if_diverged(*cluster, receiving->was_apart);
+  }
+  adopt_foreign_values(*cluster);
   parts_.replica = std::move(*cluster);
   Kept after = std::move(receiving->after);
-  enter_cluster(receiving->knows_all, receiving->unsynced_nodes);
+  enter_cluster(receiving->knows_all, receiving->unsynced_nodes, receiving->configuration_from);
   return after;
+}
+
+/// The values that this node has missed are newer than its own.
+void Join::adopt_foreign_values(const Replica& cluster) {
+  const ForeignValues seen = node_.attributes().foreign_values(node_.self().name);
+  for (const auto& [name, foreign] : cluster.attributes().foreign_values(node_.self().name)) {
+    const auto known = seen.find(name);
+    if (foreign.is_current && (known == seen.end() || known->second.written != foreign.written)) {
+      parts_.attributes.adopt(name, foreign.value, foreign.is_private);
+    }
+  }
+}
+
+bool Join::take_configuration_of(std::uint32_t member) {
+  auto* cluster = parts_.place.in<InCluster>();
+  if (cluster == nullptr || cluster->configuration_from != member) {
+    return false;
+  }
+  cluster->configuration_from = 0;
+  return true;
 }
 
 void Join::keep(std::uint32_t from, Envelope envelope) {
@@ -458,23 +573,30 @@ void Join::keep_aside_if_diverged(const Replica& cluster, bool was_apart) {
   const bool was_away =
       !known && unchanged &&
       std::pair(ours.admin_epoch, ours.epoch) < std::pair(theirs.admin_epoch, theirs.epoch);
-  if (cib::is_unconfigured(node_.cib()) || known.value_or(was_away)) {
+  if (cib::is_unconfigured(node_.cib()) || known.value_or(was_away) ||
+      cib::is_ancestor(node_.replica().configurations().lineage(),
+                       cluster.configurations().lineage())) {
     return;
   }
-  const std::string why = "this node had configuration " + ours.text() +
-                          ", which is not part of the history of the cluster's configuration " +
-                          theirs.text();
-  node_.note(
-      LogLevel::error, "cib_diverged",
-      "local configuration diverged from the cluster's; using the cluster's and saving the local "
-      "one as a backup",
-      {{"ours", ours.text()}, {"cluster", theirs.text()}});
-  node_.emit(SaveDivergedCib{.text = node_.cib().configuration_text(), .why = why});
+  save_diverged(node_.cib().configuration_text(),
+                formatted("this node had configuration {}, which is not part of the history of the "
+                          "cluster's configuration {}",
+                          ours.text(), theirs.text()));
 }
 
-void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nodes) {
-  parts_.place.enter(InCluster{
-      .knows_all = knows_all, .confirmed = knows_all, .unsynced_nodes = std::move(unsynced_nodes)});
+void Join::save_diverged(std::string text, std::string why) {
+  node_.note(LogLevel::error, "cib_diverged",
+             "two configurations have diverged; saving the one that the cluster does not use",
+             {{"reason", why}});
+  node_.emit(SaveDivergedCib{.text = std::move(text), .why = std::move(why)});
+}
+
+void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nodes,
+                         std::uint32_t configuration_from) {
+  parts_.place.enter(InCluster{.knows_all = knows_all,
+                               .confirmed = knows_all,
+                               .unsynced_nodes = std::move(unsynced_nodes),
+                               .configuration_from = configuration_from});
   parts_.predecessor.complete(member_levels_);
   for (const auto& [key, action] : node_.in_flight()) {
     parts_.migrations.note_action(action);
@@ -547,6 +669,25 @@ void Join::go_on_without_silent() {
     parts_.clients.refuse_held(
         "this node is still joining the cluster and has received no response from " + names +
         "; nothing was changed");
+  }
+}
+
+void Join::check(Invariants& invariants) const {
+  if (const auto* receiving = parts_.place.in<Receiving>()) {
+    invariants.require(receiving->after.size() <= Receiving::kMaxKept,
+                       "the messages that wait for a snapshot keep their limit");
+  }
+  if (const auto* joining = parts_.place.in<Joining>()) {
+    invariants.require(joining->round.ballot() == ballot_, "a node takes part in the latest round");
+  }
+  if (const auto* cluster = parts_.place.in<InCluster>()) {
+    invariants.require(!cluster->admission || cluster->admission->round.ballot() == ballot_,
+                       "a member takes part in the latest round");
+    invariants.require(cluster->configuration_from == 0 ||
+                           node_.nodes().members().contains(cluster->configuration_from),
+                       "the cluster waits only for the configuration of a member");
+    invariants.require(node_.replica().level() <= level_,
+                       "a member supports the protocol level of its cluster");
   }
 }
 

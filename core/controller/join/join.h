@@ -15,6 +15,7 @@
 #include "core/controller/departure/departure.h"
 #include "core/controller/quorum/authority.h"
 #include "core/controller/storage/live_migrations.h"
+#include "core/controller/storage/restart_recorder.h"
 
 namespace mainstay::controller {
 
@@ -30,6 +31,7 @@ class Join {
     OwnAttributes& attributes;
     ConfigurationStorage& storage;
     LiveMigrations& migrations;
+    RestartRecorder& recorder;
     Predecessor& predecessor;
     Clients& clients;
     FencingCoordinator& fencer;
@@ -43,6 +45,9 @@ class Join {
   void change_view(const model::View& view);
   void disconnect(const Disconnected& event);
 
+  /// The member becomes a lost daemon. If that is this node, it joins again.
+  void drop_silent(const MemberSilent& silent);
+
   void receive_offer(std::uint32_t from, const Offer& offer);
   void end_round(const EndRound& end);
   using Kept = std::deque<std::pair<std::uint32_t, Envelope>>;
@@ -50,6 +55,11 @@ class Join {
   Kept receive_snapshot(const Snapshot& snapshot);
   /// For any other message while this node is Receiving.
   void keep(std::uint32_t from, Envelope envelope);
+
+  /// Whether this node has waited for the configuration of that member. It waits no longer.
+  bool take_configuration_of(std::uint32_t member);
+  /// Logs that this configuration was discarded, and has it saved.
+  void save_diverged(std::string text, std::string why);
 
   /// For Timer::listen.
   void offer_when_met();
@@ -61,11 +71,14 @@ class Join {
   /// For `status`: the members that the last round has not admitted.
   std::vector<std::string> notices() const;
 
+  void check(Invariants& invariants) const;
+
  private:
   SyncRound* round();
   void begin_round(std::uint64_t ballot);
   void reset_joiner(const Member& self);
   bool all_hosts_are_there() const;
+  bool can_resume() const;
   bool can_raise_level() const;
   Offer make_offer() const;
   std::vector<std::string> started_to_offer() const;
@@ -74,7 +87,11 @@ class Join {
   void conclude_round(std::vector<std::uint32_t> silent = {});
   void lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes);
   void keep_aside_if_diverged(const Replica& cluster, bool was_apart);
-  void enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nodes);
+  void adopt_foreign_values(const Replica& cluster);
+  void remove_members(const std::vector<std::uint32_t>& gone);
+  void leave_cluster(OutOfCluster next, const std::string& why);
+  void enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nodes,
+                     std::uint32_t configuration_from);
   void go_on_without_silent();
   bool may_close_round() const;
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/model/node_activity.h"
+
 namespace mainstay::controller {
 
 bool OwnAttributes::set(const model::AttributeUpdate& update, TimePoint now) {
@@ -24,7 +26,7 @@ void OwnAttributes::adopt(const std::string& name, const std::optional<std::stri
                           bool is_private) {
   // A cleanup removes these from the CIB only, so a kept value would return with the next join.
   const bool counts_failures = name.starts_with("fail-count-") || name.starts_with("last-failure-");
-  if (!value || counts_failures) {
+  if (!value || counts_failures || name == model::kForcedQuorumAttribute) {
     all_.erase(name);
   } else if (all_.contains(name) || all_.size() < kMost) {
     all_[name] = {value, std::nullopt, is_private};

@@ -6,6 +6,7 @@
 #include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
+#include "core/model/node_activity.h"
 
 namespace mainstay::controller {
 namespace {
@@ -126,7 +127,7 @@ void Authority::take_authority_from(const QuorumInfo& quorum_info) {
   }
   cluster.knows_all = cluster.confirmed || has_all_changes();
   if (cluster.knows_all) {
-    store_lost_ = false;
+    store_lost_ = began_empty_ = false;
     without_store_.clear();
   }
   cluster.stopped_waiting = true;
@@ -145,8 +146,55 @@ void Authority::review(const model::View& next, bool after_gap) {
   }
 }
 
+bool Authority::is_forced() const {
+  return node_.is<InCluster>() &&
+         std::ranges::any_of(node_.nodes().members(), [this](const auto& each) {
+           return node_.attributes()
+               .value(each.second.name, model::kForcedQuorumAttribute)
+               .has_value();
+         });
+}
+
+void Authority::review_forcing() {
+  const bool has_majority = is_majority(node_.view(), active_members());
+  was_forced_ = !has_majority && is_forced();
+  if (node_.is<InCluster>() && has_majority &&
+      node_.attributes().value(node_.self().name, model::kForcedQuorumAttribute)) {
+    node_.send(NodeAttribute{node_.self().name, model::kForcedQuorumAttribute, std::nullopt});
+  }
+}
+
+std::vector<std::string> Authority::notices() const {
+  const auto* cluster = place_.in<InCluster>();
+  if (cluster == nullptr) {
+    return {};
+  }
+  if (store_lost_) {
+    return {
+        "the stored configuration of this node was damaged, so the configuration in use may be "
+        "outdated. Start the other nodes"};
+  }
+  std::vector<std::string> missing;
+  for (const model::Node& node : node_.view().configured) {
+    if (!node_.nodes().members().contains(node.id)) {
+      missing.push_back(node_.name_of(node.id));
+    }
+  }
+  const bool is_doubtful = !has_all_changes() || was_forced_;
+  if (missing.empty() || !node_.view().quorate || !cluster->stopped_waiting || !is_doubtful) {
+    return {};
+  }
+  return {
+      formatted("the configuration in use may be outdated, because {} may have later changes. "
+                "Start the missing nodes",
+                join(missing, ", "))};
+}
+
 /// Members of the first release, or with a short timeout, immediately start what ran here.
 bool Authority::may_restart() const {
+  if (!place_.was_in_cluster()) {
+    return !node_.is<LocalShutdown>();  // The next daemon finds what this one has found.
+  }
   return node_.is<InCluster>() &&
          (node_.view().members.size() == 1 || (node_.supports(Feature::lost_daemon_grace) &&
                                                lost_daemon_timeout(node_.cib()) >= kRestart));

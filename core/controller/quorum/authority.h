@@ -14,11 +14,14 @@ namespace mainstay::controller {
 
 class Authority {
  public:
-  Authority(Context& node, Place& place) : node_(node), place_(place) {}
+  Authority(Context& node, Place& place)
+      : node_(node), place_(place), began_empty_(has_no_configuration(node.replica())) {}
 
   /// See StoreLost. It ends when the partition has all changes.
   void lose_store() { store_lost_ = true; }
   bool is_store_lost() const { return store_lost_; }
+  /// Whether its store proves which changes were acknowledged. An empty store may be a lost one.
+  bool is_witness() const { return !store_lost_ && !began_empty_; }
   /// Whether this node has no configuration with which it could begin a cluster.
   bool awaits_configuration() const { return store_lost_ && !place_.was_in_cluster(); }
   /// The members that offered a lost store in the last round.
@@ -35,6 +38,12 @@ class Authority {
   /// Call it before the view of a member is replaced by `next`. `after_gap`: this host has missed
   /// rings, so it may have been stalled while others continued.
   void review(const model::View& next, bool after_gap);
+  /// Whether this cluster runs with a quorum that an administrator has forced.
+  bool is_forced() const;
+  /// Call it after a QuorumInfo. A majority ends the forcing.
+  void review_forcing();
+  /// For `status`.
+  std::vector<std::string> notices() const;
   /// See ClusterInfo::may_restart.
   bool may_restart() const;
 
@@ -47,6 +56,8 @@ class Authority {
 
   Context& node_;
   Place& place_;
+  bool began_empty_;
+  bool was_forced_ = false;  ///< at the last QuorumInfo; reading it wakes no CIB
   bool store_lost_ = false;
   NodeIds without_store_;
 };

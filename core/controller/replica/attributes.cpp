@@ -7,6 +7,12 @@
 
 namespace mainstay::controller {
 
+bool is_cluster_maintained(const std::string& attribute) {
+  return attribute.starts_with("fail-count-") || attribute.starts_with("last-failure-") ||
+         (attribute.starts_with('#') && !attribute.starts_with("#health")) ||
+         attribute == "terminate" || attribute == "shutdown";
+}
+
 std::optional<std::string> Attributes::value(const std::string& node,
                                              const std::string& name) const {
   if (const auto own = private_.find(node); own != private_.end()) {
@@ -31,6 +37,12 @@ std::optional<std::string> Attributes::latest(const std::string& node,
 }
 
 bool Attributes::apply(const NodeAttribute& update) {
+  if (const auto node = foreign_.find(update.node); node != foreign_.end()) {
+    if (const auto foreign = node->second.find(update.name);
+        foreign != node->second.end() && foreign->second.value != update.value) {
+      foreign->second.is_current = false;
+    }
+  }
   if (update.dampening > Duration{0} && cib_.supports(Feature::shared_dampening)) {
     DampenedAttribute& held = dampened_[update.name];
     held.delay = update.dampening;
@@ -74,6 +86,34 @@ std::vector<NodeAttribute> Attributes::take_dampened(const WriteDampened& write)
   return updates;
 }
 
+void Attributes::note_writer(const NodeAttribute& update, bool is_foreign, WallTime sent) {
+  constexpr std::size_t kMaxPerNode = 1'000;
+  if (!is_foreign || !cib_.supports(Feature::foreign_values) ||
+      is_cluster_maintained(update.name)) {
+    return;
+  }
+  ForeignValues& values = foreign_[update.node];
+  if (values.size() < kMaxPerNode || values.contains(update.name)) {
+    values[update.name] = {latest(update.node, update.name), is_private(update.name), sent};
+  }
+}
+
+ForeignValues Attributes::foreign_values(const std::string& node) const {
+  const auto found = foreign_.find(node);
+  return found == foreign_.end() ? ForeignValues() : found->second;
+}
+
+void Attributes::renew_foreign_values(const std::string& node, bool has_survived) {
+  if (!has_survived) {
+    foreign_.erase(node);
+  }
+  for (const auto& [name, foreign] : foreign_values(node)) {
+    if (foreign.is_current) {
+      apply({.node = node, .name = name, .value = foreign.value, .is_private = foreign.is_private});
+    }
+  }
+}
+
 void Attributes::forget(const std::string& node) {
   private_.erase(node);
   for (auto& [name, held] : dampened_) {
@@ -90,6 +130,9 @@ void Attributes::prepare_level(int level) {
   if (cib_.loses(Feature::shared_dampening, level)) {
     dampened_.clear();  // each node sends its own values again after the round
     dampened_changes_ = 0;
+  }
+  if (cib_.loses(Feature::foreign_values, level)) {
+    foreign_.clear();
   }
 }
 

@@ -22,6 +22,19 @@ struct DampenedAttribute {
   std::map<std::string, std::optional<std::string>> values;  ///< by node; none: to be deleted
 };
 
+/// The last value that a client on another cluster node has given an attribute of a cluster node.
+/// That node may have missed it, and must not replace it with its older value when it joins again.
+struct ForeignValue {
+  std::optional<std::string> value{};
+  bool is_private = false;
+  WallTime written{};
+  bool is_current = true;  ///< the node has not changed the attribute since
+};
+using ForeignValues = std::map<std::string, ForeignValue>;  ///< by attribute
+
+/// The cluster sets and removes these without a client, so a node must not restore them.
+bool is_cluster_maintained(const std::string& attribute);
+
 class Attributes {
  public:
   explicit Attributes(ReplicatedCib& cib) : cib_(cib) {}
@@ -37,6 +50,11 @@ class Attributes {
   /// See Replica.
   bool apply(const NodeAttribute& update);
   std::vector<NodeAttribute> take_dampened(const WriteDampened& write);
+  /// Call it after a client's update was applied. `is_foreign`: another node has sent it.
+  void note_writer(const NodeAttribute& update, bool is_foreign, WallTime sent);
+  ForeignValues foreign_values(const std::string& node) const;
+  /// For a node that has joined. Its foreign values return if it `has_survived` since them.
+  void renew_foreign_values(const std::string& node, bool has_survived);
   /// These two remove the attributes that are not in the CIB.
   void forget(const std::string& node);
   void forget_cluster();
@@ -50,6 +68,7 @@ class Attributes {
   model::PrivateAttributes private_;
   std::map<std::string, DampenedAttribute> dampened_;
   std::uint64_t dampened_changes_ = 0;
+  std::map<std::string, ForeignValues> foreign_;  ///< by node
 };
 
 }  // namespace mainstay::controller

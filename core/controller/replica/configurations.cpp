@@ -2,14 +2,42 @@
 #include "core/controller/replica/configurations.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "core/cib/saved_configurations.h"
 #include "core/controller/wire/messages.h"
 
 namespace mainstay::controller {
 
-Configurations::Configurations(const ReplicatedCib& cib, const cib::Accepted& accepted)
+Configurations::Configurations(const ReplicatedCib& cib, const cib::Accepted& accepted,
+                               cib::Lineage lineage)
     : cib_(cib), accepted_(accepted) {
   review(std::nullopt);
+  set_lineage(std::move(lineage));
+}
+
+void Configurations::set_lineage(cib::Lineage lineage) {
+  lineage_ = lineage.empty() ? cib::Lineage{{fingerprint(digest()), 0}} : std::move(lineage);
+  last_author_.clear();
+}
+
+void Configurations::extend_lineage(std::string author) {
+  if (!cib_.supports(Feature::lineage)) {
+    set_lineage({});
+  } else if (!author.empty() && author == last_author_) {
+    ++lineage_.back().length;
+  } else {
+    lineage_.push_back({fingerprint(digest(), lineage_.back().id), 0});
+    lineage_.erase(lineage_.begin(),
+                   lineage_.begin() + (lineage_.size() > cib::kMaxBranches ? 1 : 0));
+    last_author_ = std::move(author);
+  }
+}
+
+void Configurations::prepare_level(int level) {
+  if (!supports(level, Feature::lineage)) {
+    set_lineage({});
+  }
 }
 
 bool Configurations::is_current(const Past& past) const {
@@ -19,6 +47,7 @@ bool Configurations::is_current(const Past& past) const {
 
 void Configurations::review(std::optional<std::uint64_t> confirmed_ring) {
   const cib::Version version = cib_.document().version();
+  std::string author = std::exchange(author_, {});
   if (confirmed_ring) {
     accepted_ = {.ring = std::max(accepted_.ring, *confirmed_ring),
                  .version = {version.admin_epoch, version.epoch, 0}};
@@ -30,6 +59,8 @@ void Configurations::review(std::optional<std::uint64_t> confirmed_ring) {
   if (past_.size() > kPastConfigurations) {
     past_.erase(past_.begin());
   }
+  extend_lineage(std::move(author));
+  saved_ = cib::saved_configurations(cib_.document());
 }
 
 std::optional<bool> Configurations::had(const cib::Version& version,
@@ -53,6 +84,8 @@ void Configurations::note_done(const std::string& once) {
 
 void Configurations::check(Invariants& invariants) const {
   invariants.require(is_current(past_.back()), "the newest digest is that of the configuration");
+  invariants.require(!lineage_.empty() && lineage_.size() <= cib::kMaxBranches,
+                     "a configuration has a lineage of limited size");
   invariants.require(past_.size() <= kPastConfigurations && done_.size() <= kDoneChanges,
                      "the lists of past configurations and changes keep their limits");
 }

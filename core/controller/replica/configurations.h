@@ -3,12 +3,14 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "core/base/invariants.h"
 #include "core/cib/accepted.h"
+#include "core/cib/lineage.h"
 #include "core/controller/replica/replicated_cib.h"
 
 namespace mainstay::controller {
@@ -18,10 +20,15 @@ class Configurations {
   static constexpr std::size_t kPastConfigurations = 32;
   static constexpr std::size_t kDoneChanges = 256;
 
-  Configurations(const ReplicatedCib& cib, const cib::Accepted& accepted);
+  /// Without a `lineage`, the configuration has no known ancestor.
+  Configurations(const ReplicatedCib& cib, const cib::Accepted& accepted, cib::Lineage lineage);
 
   /// From level 2 on.
   const cib::Accepted& accepted() const { return accepted_; }
+  /// Never empty. Before Feature::lineage, it names no ancestor.
+  const cib::Lineage& lineage() const { return lineage_; }
+  /// See cib::saved_configurations(). Reading it wakes no CIB.
+  const std::map<std::string, std::string>& saved() const { return saved_; }
   /// Digest of the stored form, computed once per configuration.
   const std::string& digest() const { return past_.back().digest; }
   /// Whether a configuration of that version and digest was once ours; unknown when too old.
@@ -32,7 +39,11 @@ class Configurations {
   /// Call it when the configuration or QuorumInfo::ring may have changed.
   void review(std::optional<std::uint64_t> confirmed_ring);
   void set_accepted(const cib::Accepted& accepted) { accepted_ = accepted; }
+  void set_lineage(cib::Lineage lineage);
+  /// The next review() attributes a change to this session.
+  void set_author(std::string session) { author_ = std::move(session); }
   void note_done(const std::string& once);
+  void prepare_level(int level);
 
   void code(Codec& codec);
   void check(Invariants& invariants) const;
@@ -45,10 +56,15 @@ class Configurations {
   };
   friend void fields(Codec& codec, Past& past);
   bool is_current(const Past& past) const;
+  void extend_lineage(std::string author);
 
   const ReplicatedCib& cib_;
   std::vector<Past> past_;  ///< the oldest first
   cib::Accepted accepted_;
+  cib::Lineage lineage_;
+  std::string last_author_;  ///< of the last branch; empty if no change may continue it
+  std::string author_;
+  std::map<std::string, std::string> saved_;
   std::vector<std::uint64_t> done_;  ///< fingerprints of keys, the oldest first
 };
 

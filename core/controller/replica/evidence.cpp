@@ -28,6 +28,21 @@ void Evidence::renew_history(const std::string& node, const std::vector<std::str
   mark_unprobed(active, cib::Erasure::join);
 }
 
+void Evidence::continue_history(const std::string& node, const std::vector<std::string>& started,
+                                const cib::Failures* recorded) {
+  if (!cib_.supports(Feature::resumed_state)) {
+    renew_history(node, started);
+    return;
+  }
+  const cib::Failures failures =
+      recorded != nullptr ? *recorded : cib::counted_failures(cib_.document(), node);
+  const cib::MonitoredRoles roles =
+      recorded != nullptr ? cib::MonitoredRoles() : cib::monitored_roles(cib_.document(), node);
+  renew_history(node, started);
+  cib::keep_failures(cib_.document(), node, failures);
+  cib::keep_roles(cib_.document(), node, roles);
+}
+
 void Evidence::mark_unprobed(const std::vector<cib::ActiveResource>& resources,
                              cib::Erasure erasure) {
   if (cib_.supports(Feature::lasting_evidence)) {
@@ -94,6 +109,9 @@ void Evidence::note_arrival(const DispatchedAction& action) {
 void Evidence::prepare_level(int level) {
   if (cib_.loses(Feature::protected_history, level)) {
     cib::forget_arrivals(cib_.document());
+  }
+  if (cib_.loses(Feature::resumed_state, level)) {
+    cib::forget_kept(cib_.document());
   }
   if (cib_.loses(Feature::lasting_evidence, level)) {
     cib::forget_marks(cib_.document());

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/cib/kept_failures.h"
 #include "core/controller/replica/replicated_cib.h"
 #include "core/controller/wire/messages.h"
 
@@ -26,6 +27,10 @@ class Evidence {
   void forget_history(const std::string& node);
   /// For a node that may run the resources in its history, and those that it reports as `started`.
   void renew_history(const std::string& node, const std::vector<std::string>& started);
+  /// The same for a node whose daemon has restarted. What the history shows of failures is kept.
+  /// `recorded` replaces that if the cluster has not followed the node.
+  void continue_history(const std::string& node, const std::vector<std::string>& started,
+                        const cib::Failures* recorded = nullptr);
   /// Carries out an action of which only_changes_status() is true.
   void clear_history(const DispatchedAction& action);
   /// Marks the target of a live migration. Does nothing for other actions.

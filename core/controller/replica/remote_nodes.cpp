@@ -175,7 +175,11 @@ void RemoteNodes::renew_history(const std::string& name, const Welcome& welcome)
   } else {
     parts_.attributes.forget(name);
   }
-  parts_.evidence.renew_history(name, welcome.started);
+  if (!node.life.empty() && node.boot == welcome.boot && !node.was_fenced) {
+    parts_.evidence.continue_history(name, welcome.started);
+  } else {
+    parts_.evidence.renew_history(name, welcome.started);
+  }
   for (const auto& [attribute, value] : attributes) {
     cib::set_transient_attribute(cib_.document(), name, attribute, value);
   }

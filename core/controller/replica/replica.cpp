@@ -2,6 +2,7 @@
 #include "core/controller/replica/replica.h"
 
 #include "core/base/unix_time.h"
+#include "core/cib/kept_failures.h"
 #include "core/cib/node_names.h"
 #include "core/cib/node_state.h"
 #include "core/cib/query.h"
@@ -25,12 +26,18 @@ void Replica::forget_cluster() {
 }
 
 void Replica::stand_alone(std::uint32_t id, const Member& self,
-                          const std::vector<DispatchedAction>& running) {
+                          const std::vector<DispatchedAction>& running,
+                          const std::vector<std::string>& inherited) {
   forget_cluster();
   for (const DispatchedAction& action : running) {
     parts_->actions.add(action);
   }
   parts_->nodes.stand_alone(id, self);
+  std::vector<cib::ActiveResource> active;
+  for (const std::string& resource : inherited) {
+    active.push_back({.node = self.name, .resource = resource});
+  }
+  cib::mark_unprobed(parts_->cib.document(), active, cib::Erasure::join);
   parts_->cib.advance();
 }
 
@@ -44,6 +51,14 @@ void Replica::await_quorum_info() {
 void Replica::take_as_gone(std::uint32_t id, const Member& member) {
   parts_->nodes.take_as_gone(id, member);
   parts_->remotes.hand_over_connections(member.name);
+}
+
+void Replica::resume() {
+  std::vector<std::uint32_t> all;
+  for (const auto& [id, member] : nodes().members()) {
+    all.push_back(id);
+  }
+  depart(all);
 }
 
 void Replica::depart(const std::vector<std::uint32_t>& gone) {
@@ -121,6 +136,7 @@ void Replica::change_level(int level) {
     judge_lost({});
   }
   parts_->actions.prepare_level(level);
+  parts_->configurations.prepare_level(level);
   parts_->evidence.prepare_level(level);
   parts_->fencings.prepare_level(level);
   parts_->attributes.prepare_level(level);
@@ -151,6 +167,7 @@ void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord*
                     const std::vector<std::string>& started) {
   const std::string& name = member.name;
   std::map<std::string, std::string> values;
+  const bool is_tracked = nodes().is_tracked(id);
   if (restart != nullptr) {
     values = attributes_after(id, name, *restart);
   } else {
@@ -160,7 +177,11 @@ void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord*
   parts_->fencings.lose_executor(name);
   parts_->remotes.lose_holder(member);
   parts_->nodes.mark_online(id, member);
-  parts_->evidence.renew_history(name, started);
+  if (restart == nullptr || nodes().fenced().contains(name)) {
+    parts_->evidence.renew_history(name, started);
+  } else {
+    parts_->evidence.continue_history(name, started, is_tracked ? nullptr : &restart->failures);
+  }
   for (const auto& [attribute, value] : values) {
     cib::set_transient_attribute(parts_->cib.document(), name, attribute, value);
   }
@@ -172,7 +193,7 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
                     const cib::Accepted& accepted,
                     const std::map<std::uint32_t, RestartRecord>& restarts,
                     const std::map<std::uint32_t, std::vector<std::string>>& started) {
-  const bool is_new_cluster = nodes().seniority().empty();
+  const bool is_new_cluster = nodes().seniority().empty() && nodes().lost().empty();
   if (is_new_cluster || !controller::supports(level, Feature::remote_nodes)) {
     parts_->remotes.forget_all();
   }
@@ -231,8 +252,10 @@ Status Replica::apply(const QuorumInfo& quorum_info, WallTime sent) {
 
 // The configuration and attributes
 
-void Replica::follow_configuration(WallTime sent, bool are_new_remotes_clean) {
+void Replica::follow_configuration(WallTime sent, bool are_new_remotes_clean,
+                                   const std::string& author) {
   parts_->cib.advance();
+  parts_->configurations.set_author(author);
   parts_->nodes.review_configuration(sent);
   parts_->remotes.reconfigure(are_new_remotes_clean);
   // A node that is no longer tolerated is fenced soon. Until then, starts wait for its probes.
@@ -244,7 +267,7 @@ void Replica::follow_configuration(WallTime sent, bool are_new_remotes_clean) {
   }
 }
 
-Status Replica::apply(const EditCib& edit, WallTime sent) {
+Status Replica::apply(const EditCib& edit, WallTime sent, const std::string& author) {
   const bool has_key = supports(Feature::idempotent_changes) && !edit.once.empty();
   if (has_key && configurations().has_done(edit.once)) {
     return Done{};
@@ -266,13 +289,13 @@ Status Replica::apply(const EditCib& edit, WallTime sent) {
   }
   if (done) {
     // A node that is added to a running cluster has never run anything in it.
-    follow_configuration(sent, true);
+    follow_configuration(sent, true, author);
     parts_->remotes.restore_connections();
   }
   return done;
 }
 
-Status Replica::apply(const SwapCib& swap, WallTime sent) {
+Status Replica::apply(const SwapCib& swap, WallTime sent, const std::string& author) {
   const Result<cib::Document> replacement = cib::Document::parse(swap.xml, "the new CIB");
   if (!replacement) {
     return replacement.error();
@@ -280,7 +303,27 @@ Status Replica::apply(const SwapCib& swap, WallTime sent) {
   Status done = parts_->cib.document().replace_configuration(*replacement, swap.origin, sent);
   if (done) {
     // The configuration may come from a cluster that has used its remote nodes.
-    follow_configuration(sent, false);
+    follow_configuration(sent, false, author);
+  }
+  return done;
+}
+
+/// It is a change like any other, so the version never falls.
+Status Replica::apply(const AdoptConfiguration& adoption, WallTime sent) {
+  if (adoption.replaces.empty() ? !has_no_configuration(*this)
+                                : configurations().lineage() != adoption.replaces) {
+    return fail(Errc::conflict, "the cluster's configuration has changed during the join");
+  }
+  Result<cib::Document> replacement = cib::Document::parse(adoption.xml, "the joining node's CIB");
+  if (!replacement) {
+    return replacement.error();
+  }
+  replacement->set_version(std::max(replacement->version(), document().version()));
+  Status done = parts_->cib.document().replace_configuration(
+      *replacement, {.client = "mainstayd", .user = "", .node = ""}, sent);
+  if (done) {
+    parts_->configurations.set_lineage(adoption.lineage);
+    follow_configuration(sent, false, {});
   }
   return done;
 }
@@ -320,11 +363,16 @@ void Replica::apply(const RunActions& run, WallTime sent) {
   parts_->cib.advance();
 }
 
-void Replica::apply(const OperationResult& result, WallTime sent) {
+bool Replica::apply(const OperationResult& result, WallTime sent) {
+  const DispatchedAction& action = result.action;
+  bool has_restored = false;
   if (parts_->actions.end(result, sent)) {
+    has_restored = is_probe(action) && supports(Feature::resumed_state) &&
+                   cib::restore_failure(parts_->cib.document(), action.node, action.resource);
     parts_->remotes.follow(result);
   }
-  parts_->remotes.stop_connection_if_due(result.action.node);
+  parts_->remotes.stop_connection_if_due(action.node);
+  return has_restored;
 }
 
 void Replica::apply(const OperationCancelled& cancelled) {
@@ -402,6 +450,7 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
   }
   parts_->actions.drop_all_on(target);
   parts_->attributes.forget(target);
+  parts_->attributes.renew_foreign_values(target, false);
   parts_->remotes.lose_holder({.name = target, .session = session});
   parts_->remotes.hand_over_connections(target);
   parts_->evidence.forget_history(target);
@@ -430,6 +479,10 @@ void Replica::learn_of_fencings(const std::set<std::string>& fenced,
       cib::set_transient_attribute(parts_->cib.document(), name, "terminate", "true");
     }
   }
+}
+
+bool has_no_configuration(const Replica& replica) {
+  return replica.configurations().accepted().ring == 0 && cib::is_unconfigured(replica.document());
 }
 
 void Replica::check(Invariants& invariants) const {

@@ -22,8 +22,9 @@ namespace mainstay::controller {
 
 class Replica {
  public:
-  explicit Replica(cib::Document document, const cib::Accepted& accepted = {})
-      : parts_(std::make_unique<Parts>(std::move(document), accepted)) {}
+  explicit Replica(cib::Document document, const cib::Accepted& accepted = {},
+                   cib::Lineage lineage = {})
+      : parts_(std::make_unique<Parts>(std::move(document), accepted, std::move(lineage))) {}
 
   const cib::Document& document() const { return parts_->cib.document(); }
   /// The protocol level that all members support (see kLevel).
@@ -43,9 +44,12 @@ class Replica {
   /// The connection is lost: what other members do is not known from here on.
   void forget_cluster();
   /// This node alone, with what is known about what runs on it. The `running` actions stay in
-  /// flight, so that its stops are ordered after them.
+  /// flight, so that its stops are ordered after them. The `inherited` resources are probed.
   void stand_alone(std::uint32_t id, const Member& self,
-                   const std::vector<DispatchedAction>& running);
+                   const std::vector<DispatchedAction>& running,
+                   const std::vector<std::string>& inherited = {});
+  /// For the state of an earlier daemon. All its members have restarted since.
+  void resume();
   /// Members that are gone from the view.
   void depart(const std::vector<std::uint32_t>& gone);
   /// Members that begin a session. Their operation history is void. From here on, all members
@@ -68,16 +72,31 @@ class Replica {
   void learn_of_fencings(const std::set<std::string>& fenced,
                          const std::set<std::string>& suspects);
 
-  Status apply(const EditCib& edit, WallTime sent);
-  Status apply(const SwapCib& swap, WallTime sent);
+  /// For the winners of a new cluster, whose equal configurations may have different lineages.
+  void set_lineage(cib::Lineage lineage) { parts_->configurations.set_lineage(std::move(lineage)); }
+
+  /// `author`, here and below: the session of the sender.
+  Status apply(const EditCib& edit, WallTime sent, const std::string& author = {});
+  Status apply(const SwapCib& swap, WallTime sent, const std::string& author = {});
+  Status apply(const AdoptConfiguration& adoption, WallTime sent);
   /// Records the actions that members must run. It completes those that need no executor
   /// (clear_failcount, lrm_delete) itself.
   void apply(const RunActions& run, WallTime sent);
-  void apply(const OperationResult& result, WallTime sent);
+  /// Returns whether a failure from before a restart is in the history again.
+  bool apply(const OperationResult& result, WallTime sent);
   void apply(const OperationCancelled& cancelled);
   void apply(const OperationLost& lost, WallTime sent);
   /// False: it had that value already, or the value is held back by dampening.
   bool apply(const NodeAttribute& update);
+  /// Call it after a client's update from the member `writer` was applied.
+  void note_writer(const NodeAttribute& update, const std::string& writer, WallTime sent) {
+    parts_->attributes.note_writer(
+        update, writer != update.node && !remotes().is_remote(update.node), sent);
+  }
+  /// See Attributes::renew_foreign_values().
+  void renew_foreign_values(const std::string& node, bool has_survived) {
+    parts_->attributes.renew_foreign_values(node, has_survived);
+  }
   /// Removes and returns the held values, which the caller applies. Empty if the order is void.
   std::vector<NodeAttribute> take_dampened(const WriteDampened& write) {
     return parts_->attributes.take_dampened(write);
@@ -130,8 +149,9 @@ class Replica {
  private:
   /// They refer to each other, so they stay in place when the replica moves.
   struct Parts {
-    Parts(mainstay::cib::Document document, const mainstay::cib::Accepted& accepted)
-        : cib(std::move(document)), configurations(cib, accepted) {}
+    Parts(mainstay::cib::Document document, const mainstay::cib::Accepted& accepted,
+          mainstay::cib::Lineage lineage)
+        : cib(std::move(document)), configurations(cib, accepted, std::move(lineage)) {}
 
     /// Whether the node is a member or an active remote node.
     bool accepts_actions(const std::string& node) const {
@@ -160,9 +180,12 @@ class Replica {
   void take_as_gone(std::uint32_t id, const Member& member);
   void take_as_fenced(const std::string& target, const std::string& session);
   void await_quorum_info();
-  void follow_configuration(WallTime sent, bool are_new_remotes_clean);
+  void follow_configuration(WallTime sent, bool are_new_remotes_clean, const std::string& author);
 
   std::unique_ptr<Parts> parts_;
 };
+
+/// Whether it is empty, and no confirmed cluster has ever accepted that.
+bool has_no_configuration(const Replica& replica);
 
 }  // namespace mainstay::controller

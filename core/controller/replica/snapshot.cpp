@@ -122,6 +122,10 @@ void Configurations::code(Codec& codec) {
     codec("accepted", accepted_);
     codec.added("done", done_);
   }
+  if (cib_.supports(Feature::lineage)) {
+    codec("lineage", lineage_);
+    codec("author", last_author_);
+  }
 }
 
 void ClusterNodes::code(Codec& codec) {
@@ -142,7 +146,17 @@ void ClusterNodes::code(Codec& codec) {
   }
 }
 
+static void fields(Codec& codec, ForeignValue& foreign) {
+  codec.list(Bytes{foreign.value}, foreign.is_private, foreign.written, foreign.is_current);
+}
+
 void Attributes::code(Codec& codec) {
+  if (cib_.supports(Feature::foreign_values)) {
+    codec.member("foreign").object(foreign_, [](Codec of_node, ForeignValues& values) {
+      of_node.rows(values,
+                   [](Codec row, auto& name, auto& value) { row.list(Bytes{name}, value); });
+    });
+  }
   std::map<std::pair<std::string, std::string>, std::string> flat;
   for (const auto& [node, values] : private_) {
     for (const auto& [name, text] : values) {

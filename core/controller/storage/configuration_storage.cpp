@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/accepted.h"
+#include "core/cib/saved_configurations.h"
 
 namespace mainstay::controller {
 namespace {
@@ -20,19 +21,42 @@ ConfigurationStorage::Copy ConfigurationStorage::current() const {
 }
 
 /// Nothing is written while it is open whose state is the cluster's, and whether that has quorum.
-void ConfigurationStorage::store() {
-  if (!node_.is<InCluster>() || !node_.synced() || node_.nodes().quorum_info().dc == 0 ||
-      writing_ || current() == on_disk_) {
+void ConfigurationStorage::store(bool is_suspended) {
+  is_suspended_ = is_suspended;
+  publish_saved();
+  if (is_suspended || !node_.is<InCluster>() || !node_.synced() ||
+      node_.nodes().quorum_info().dc == 0 || writing_ || current() == on_disk_) {
     return;
   }
   const auto& [version, copy, session] =
       writing_.emplace(Write{node_.cib().version(), current(), node_.session()});
-  node_.emit(StoreCib{version, cib::with_accepted(node_.cib().configuration_text(), copy.accepted),
-                      copy.digest});
+  const std::string text = cib::with_lineage(node_.cib().configuration_text(),
+                                             node_.supports(Feature::lineage)
+                                                 ? node_.replica().configurations().lineage()
+                                                 : cib::Lineage());
+  node_.emit(StoreCib{version, cib::with_accepted(text, copy.accepted), copy.digest});
   if (!std::exchange(is_watching_, true)) {
     watched_version_ = version;
     node_.arm(Timer::store_watch, kSlowDisk);
   }
+}
+
+void ConfigurationStorage::publish_saved() {
+  if (!saved_path_.empty() && node_.is<InCluster>() && node_.synced()) {
+    node_.send_edit(cib::record_saved_configuration(node_.cib(), node_.self().name,
+                                                    std::exchange(saved_path_, {})));
+  }
+}
+
+void ConfigurationStorage::check(Invariants& invariants) const {
+  const bool may_store =
+      node_.is<InCluster>() && node_.synced() && node_.nodes().quorum_info().dc != 0;
+  invariants.require(!may_store || writing_ || is_suspended_ || current() == on_disk_,
+                     "the cluster's configuration is on disk, or is being written");
+  invariants.require(!writing_ || writing_->session != node_.session() || !node_.synced() ||
+                         writing_->version.admin_epoch < node_.cib().version().admin_epoch ||
+                         writing_->version.epoch <= node_.cib().version().epoch,
+                     "no write is newer than the configuration");
 }
 
 void ConfigurationStorage::on(const CibStored& event) {

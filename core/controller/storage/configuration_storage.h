@@ -18,7 +18,10 @@ class ConfigurationStorage {
   explicit ConfigurationStorage(Context& node) : node_(node), on_disk_(current()) {}
 
   /// Begins a write if the disk lacks the configuration and no write is in progress.
-  void store();
+  /// `is_suspended`: see StoreLost.
+  void store(bool is_suspended);
+  /// The cluster's configuration will name that file.
+  void on(const DivergedCibSaved& saved) { saved_path_ = saved.path; }
   void on(const CibStored& event);
   /// For Timer::store.
   void retry() { writing_.reset(); }
@@ -41,7 +44,10 @@ class ConfigurationStorage {
   /// For `status`: a failed write of this node, and slow writes.
   std::vector<std::string> delays() const;
 
+  void check(Invariants& invariants) const;
+
  private:
+  void publish_saved();
   struct Copy {
     std::string digest;
     cib::Accepted accepted;
@@ -59,6 +65,8 @@ class ConfigurationStorage {
   std::vector<std::string> lagging(const cib::Version& version) const;
 
   Context& node_;
+  bool is_suspended_ = false;
+  std::string saved_path_;
   Copy on_disk_;
   std::optional<Write> writing_;
   std::string not_stored_;  ///< why the last attempt failed

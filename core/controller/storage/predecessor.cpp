@@ -4,27 +4,38 @@
 #include <algorithm>
 
 #include "core/cib/history.h"
+#include "core/controller/context/timeouts.h"
+#include "core/controller/wire/codec.h"
 #include "core/fencing/device.h"
 
 namespace mainstay::controller {
-namespace {
-
-/// The cluster removes these without a NodeAttribute message, so OwnAttributes would revive them.
-bool is_cluster_maintained(const std::string& name) {
-  return name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
-         (name.starts_with('#') && !name.starts_with("#health")) || name == "terminate" ||
-         name == "shutdown";
-}
-
-}  // namespace
 
 void Predecessor::take_over(RestartRecord record, WallTime saved) {
   record.arriving.clear();  // LiveMigrations has these two.
   record.migrations.clear();
   idle_remotes_ = std::exchange(record.shared_idle_remotes, {});
   idle_remotes_ring_ = record.ring;
+  read_state(record);
   record_ = std::move(record);
   saved_ = saved;
+}
+
+/// The stored configuration may have been replaced while no daemon ran.
+void Predecessor::read_state(RestartRecord& record) {
+  Result<Replica> replica = Replica::decode(std::exchange(record.snapshot, {}));
+  auto owed = decode_cbor<std::vector<DispatchedAction>>(std::exchange(record.owed, {}));
+  state_written_ = TimePoint(std::exchange(record.written_at, {}));
+  state_.reset();
+  if (record.resumable && replica && owed && supports(level_, Feature::resumed_state) &&
+      replica->configurations().digest() == node_.replica().configurations().digest()) {
+    state_ = Resumed{std::move(*replica), std::move(*owed)};
+  }
+}
+
+/// A daemon that starts on another host waits this long for this one before it acts.
+bool Predecessor::is_state_recent() const {
+  return node_.view().hosts.size() == 1 ||
+         node_.now().steady < state_written_ + lost_daemon_timeout(node_.cib());
 }
 
 IdleRemotes Predecessor::idle_remotes_to_offer() const {
@@ -35,9 +46,17 @@ std::optional<RestartRecord> Predecessor::record_to_offer() const {
   if (!record_ || !supports(level_, Feature::seamless_restart)) {
     return std::nullopt;
   }
-  return record_->ring == node_.view().ring_seq
-             ? *record_
-             : RestartRecord{.attributes = record_->attributes, .fenced = record_->fenced};
+  if (record_->ring != node_.view().ring_seq) {
+    return RestartRecord{.attributes = record_->attributes,
+                         .fenced = record_->fenced,
+                         .session = record_->session,
+                         .failures = record_->failures};
+  }
+  RestartRecord record = *record_;
+  if (!state_ || !is_state_recent()) {
+    record.resumable.reset();
+  }
+  return record;
 }
 
 /// Empty if the members of the last round restore the attributes from this node's offer.
@@ -97,6 +116,7 @@ void Predecessor::adopt_attributes(const Levels& levels) {
 void Predecessor::complete(const Levels& levels) {
   adopt_attributes(levels);
   record_.reset();
+  state_.reset();
   started_.clear();
 }
 

@@ -33,6 +33,13 @@ class Predecessor {
   std::optional<RestartRecord> record_to_offer() const;
   IdleRemotes idle_remotes_to_offer() const;
 
+  /// The cluster continues from the predecessor's state. record_to_offer() must be resumable.
+  struct Resumed {
+    Replica replica;
+    std::vector<DispatchedAction> owed;
+  };
+  Resumed take_state() { return *std::exchange(state_, std::nullopt); }
+
   /// The members of the last round, each with its level.
   using Levels = std::map<std::uint32_t, int>;
   /// A session begins. Sends the attributes if a member is too old to take them from the offer.
@@ -45,6 +52,8 @@ class Predecessor {
   void discard_idle_remotes() { idle_remotes_ = {}; }
 
  private:
+  void read_state(RestartRecord& record);
+  bool is_state_recent() const;
   std::map<std::string, std::string> attributes_to_restore(const Levels& levels) const;
   void adopt_attributes(const Levels& levels);
 
@@ -53,6 +62,8 @@ class Predecessor {
   int level_;
   std::optional<RestartRecord> record_;
   WallTime saved_{};
+  std::optional<Resumed> state_;
+  TimePoint state_written_{};
   std::vector<std::string> started_;
   IdleRemotes idle_remotes_;
   std::uint64_t idle_remotes_ring_ = 0;

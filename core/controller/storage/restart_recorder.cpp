@@ -7,6 +7,7 @@
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
 #include "core/cib/tickets.h"
+#include "core/controller/wire/codec.h"
 
 namespace mainstay::controller {
 
@@ -31,6 +32,43 @@ void RestartRecorder::save() {
   if (!node_.is<InCluster>() || !node_.synced() || !std::exchange(may_differ_, false)) {
     return;
   }
+  if (RestartRecord record = current(); record != saved_) {
+    node_.emit(SaveRestartRecord{encode(record)});
+    saved_ = std::move(record);
+  }
+}
+
+void RestartRecorder::hand_over(const std::vector<DispatchedAction>& owed) {
+  constexpr std::size_t kMaxSnapshot = 200UL << 20U;
+  const auto* cluster = node_.place().in<InCluster>();
+  may_differ_ = true;
+  if (cluster == nullptr || node_.place().is_behind() || cluster->configuration_from != 0 ||
+      !node_.supports(Feature::resumed_state)) {
+    return;
+  }
+  RestartRecord record = *(saved_ = current());
+  record.snapshot = node_.replica().encode();
+  if (record.snapshot.size() > kMaxSnapshot) {
+    saved_.reset();
+    return;
+  }
+  Resumable& resumable = record.resumable.emplace(
+      Resumable{.position = node_.replica().position(), .knows_all = cluster->knows_all});
+  for (const auto& [id, member] : node_.nodes().lost()) {
+    resumable.sessions[id] = member.session;
+  }
+  for (const auto& [id, member] : node_.nodes().members()) {
+    if (!member.leaving) {
+      resumable.sessions[id] = member.session;
+      resumable.members.insert(id);
+    }
+  }
+  record.owed = encode_cbor(owed);
+  record.written_at = node_.now().steady.time_since_epoch();
+  node_.emit(SaveRestartRecord{encode(record)});
+}
+
+RestartRecord RestartRecorder::current() const {
   RestartRecord record{.attributes = cib::transient_attributes(node_.cib(), node_.self().name),
                        .fenced = node_.nodes().fenced(),
                        .arriving = migrations_.arriving(),
@@ -54,10 +92,12 @@ void RestartRecorder::save() {
     std::erase_if(record.power_ons.emplace_back(reboot).attempts,
                   [](const auto& attempt) { return attempt.outcome == fencing::Outcome::running; });
   }
-  if (record != saved_) {
-    node_.emit(SaveRestartRecord{encode(record)});
-    saved_ = std::move(record);
+  if (node_.supports(Feature::resumed_state)) {
+    record.node = node_.self();
+    record.session = node_.session();
+    record.failures = cib::counted_failures(node_.cib(), node_.self().name);
   }
+  return record;
 }
 
 }  // namespace mainstay::controller

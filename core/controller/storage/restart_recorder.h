@@ -21,9 +21,13 @@ class RestartRecorder {
   /// For Timer::late_record.
   void end_delay();
   void save();
+  /// Writes the record with all replicated state. The daemon exits afterwards.
+  void hand_over(const std::vector<DispatchedAction>& owed);
   const std::optional<RestartRecord>& saved() const { return saved_; }
 
  private:
+  RestartRecord current() const;
+
   Context& node_;
   LiveMigrations& migrations_;
   std::optional<RestartRecord> saved_;

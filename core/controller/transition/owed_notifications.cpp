@@ -2,6 +2,7 @@
 #include "core/controller/transition/owed_notifications.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 
@@ -29,20 +30,23 @@ std::string phase_of(const DispatchedAction& notification) {
 }  // namespace
 
 void OwedNotifications::add(const std::vector<DispatchedAction>& notifications) {
-  all_.insert(all_.end(), notifications.begin(), notifications.end());
+  std::set<std::string> known;
+  for (const DispatchedAction& owed : notifications.empty() ? notifications : all_) {
+    known.insert(owed.key);
+  }
+  std::ranges::copy_if(notifications, std::back_inserter(all_),
+                       [&](const DispatchedAction& each) { return !known.contains(each.key); });
 }
 
-void OwedNotifications::note_sent(const DispatchedAction& action) {
-  if (action.task == Task::notify) {
-    std::erase_if(all_, [&](const DispatchedAction& owed) { return owed.key == action.key; });
-  }
+void OwedNotifications::note_sent(const std::string& key) {
+  std::erase_if(all_, [&](const DispatchedAction& owed) { return owed.key == key; });
 }
 
 std::vector<DispatchedAction> OwedNotifications::due(
     const InFlight& in_flight,
-    const std::function<bool(const std::string&)>& is_sent_otherwise) const {
+    const std::function<bool(const DispatchedAction&)>& is_excluded) const {
   std::vector<DispatchedAction> found;
-  if (std::ranges::all_of(all_, is_sent_otherwise, &DispatchedAction::key)) {
+  if (std::ranges::all_of(all_, is_excluded)) {
     return found;
   }
   // By resource: the only phase that may be sent. It is empty during an action.
@@ -54,7 +58,7 @@ std::vector<DispatchedAction> OwedNotifications::due(
   }
   for (const DispatchedAction& notification : all_) {
     const std::string phase = phase_of(notification);
-    bool is_due = !is_sent_otherwise(notification.key);
+    bool is_due = !is_excluded(notification);
     for (const std::string& resource : resources_of(notification)) {
       is_due = phases.try_emplace(resource, phase).first->second == phase && is_due;
     }

@@ -18,15 +18,14 @@ class OwedNotifications {
   /// In the order in which they are sent.
   const std::vector<DispatchedAction>& all() const { return all_; }
   void add(const std::vector<DispatchedAction>& notifications);
-  /// Call it for each action that has its place in the message order.
-  void note_sent(const DispatchedAction& action);
+  /// That notification has its place in the message order.
+  void note_sent(const std::string& key);
   void clear() { all_.clear(); }
 
-  /// Those that follow no action in flight and no other notification. `is_sent_otherwise` receives
-  /// a key.
+  /// Those that follow no action in flight and no other notification, unless they are excluded.
   std::vector<DispatchedAction> due(
       const InFlight& in_flight,
-      const std::function<bool(const std::string&)>& is_sent_otherwise) const;
+      const std::function<bool(const DispatchedAction&)>& is_excluded) const;
 
  private:
   std::vector<DispatchedAction> all_;

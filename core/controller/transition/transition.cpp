@@ -195,7 +195,7 @@ void Transition::retire() {
     return action.kind == model::ActionKind::pseudo && is_fencing(action);
   };
   if (is_aborted_ && !(has_notifications_ && std::ranges::any_of(graph().actions, fences_guest))) {
-    plan_ = {.relations = std::move(plan_.relations)};
+    plan_ = {.relations = std::move(plan_.relations), .ignores_sets = plan_.ignores_sets};
     progress_ = std::vector<Progress>();
     begun_.clear();
     in_flight_ = 0;

@@ -14,6 +14,10 @@ void fields(Codec& codec, cib::Accepted& accepted) {
   codec.list(accepted.ring, accepted.version.admin_epoch, accepted.version.epoch);
 }
 
+void fields(Codec& codec, cib::Branch& branch) {
+  codec.list(branch.id, branch.length);
+}
+
 void fields(Codec& codec, DispatchedAction& action) {
   codec("key", action.key);
   codec("node", action.node);

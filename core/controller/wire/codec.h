@@ -14,6 +14,7 @@ namespace mainstay::controller {
 
 void fields(Codec& codec, model::Node& node);
 void fields(Codec& codec, cib::Accepted& accepted);
+void fields(Codec& codec, cib::Branch& branch);
 void fields(Codec& codec, DispatchedAction& action);
 void fields(Codec& codec, QuorumInfo& quorum_info);
 void fields(Codec& codec, PlanReport& report);

@@ -41,6 +41,11 @@ enum class Feature {
   announced_stops,     ///< a stop names the resources that stop after it
   owed_notifications,  ///< a new DC sends the notifications of its predecessor's actions
   named_waits,         ///< the DC reports why actions wait
+  foreign_values,  ///< a node that joins again keeps the attributes that other nodes have set for
+                   ///< it
+  silent_members,  ///< a member that sends nothing is treated like a lost daemon
+  lineage,         ///< the ancestry of a configuration decides a join round
+  resumed_state,   ///< failures outlast a restart, and a cluster continues from its last snapshot
 };
 
 constexpr int level_of(Feature feature) {
@@ -75,6 +80,10 @@ constexpr int level_of(Feature feature) {
     case Feature::announced_stops:
     case Feature::owed_notifications:
     case Feature::named_waits:
+    case Feature::foreign_values:
+    case Feature::silent_members:
+    case Feature::lineage:
+    case Feature::resumed_state:
       return 5;
   }
   return kLevel;

@@ -44,6 +44,8 @@ static void fields(Codec& codec, Offer& offer) {
   codec.optional("has_been_member", offer.has_been_member);
   codec.optional("idle_remotes", offer.idle_remotes, !offer.idle_remotes.nodes.empty());
   codec.optional("migrations", offer.migrations);
+  codec.optional("lineage", offer.lineage);
+  codec.optional("forced", offer.is_forced);
   std::optional<std::string> restart;
   if (offer.restart) {
     restart = encode(*offer.restart);
@@ -147,6 +149,17 @@ static void fields(Codec& codec, GiveUp& given_up) {
   codec.optional("tolerated", given_up.is_tolerated);
 }
 
+static void fields(Codec& codec, MemberSilent& silent) {
+  codec("node", silent.node);
+  codec("session", silent.session);
+}
+
+static void fields(Codec& codec, AdoptConfiguration& adoption) {
+  codec("xml", Bytes{adoption.xml});
+  codec("lineage", adoption.lineage);
+  codec("replaces", adoption.replaces);
+}
+
 static void fields(Codec& codec, Stored& stored) {
   codec("version", stored.version);
   codec.optional("ring", stored.ring);
@@ -232,7 +245,7 @@ static void fields(Codec& codec, Envelope& envelope) {
       "shutdown", "leaving", "facts", "report", "give_up", "stored", "end_round", "echo", "fence",
       "fence_step", "fence_step_ended", "fence_ended", "forget_past", "write_dampened", "returned",
       "power_on_ended", "remote_connected", "remote_unreachable", "remote_lost", "remote_returned",
-      "remote_report", "owe"};
+      "remote_report", "owe", "silent", "adopt"};
   // clang-format on
   codec("s", envelope.session);
   codec("w", envelope.sent);

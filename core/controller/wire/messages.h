@@ -15,6 +15,7 @@
 #include "core/base/time.h"
 #include "core/cib/accepted.h"
 #include "core/cib/document.h"
+#include "core/cib/lineage.h"
 #include "core/controller/wire/action_kinds.h"
 #include "core/controller/wire/features.h"
 #include "core/controller/wire/remote_messages.h"
@@ -53,6 +54,8 @@ struct Offer {
   bool has_been_member = false;   ///< on this boot, and has not left cleanly since
   IdleRemotes idle_remotes = {};  ///< of an earlier mainstayd in this ring
   Migrations migrations = {};
+  cib::Lineage lineage = {};  ///< empty if the sender has never had a configuration
+  bool is_forced = false;     ///< its cluster runs with a quorum that an administrator has forced
 };
 
 /// The round ends here, without those who have not offered yet. From level 1 on.
@@ -76,6 +79,14 @@ struct SwapCib {
   std::uint64_t request = 0;
   std::string xml;
   cib::Origin origin;
+};
+
+/// Feature::lineage: the sender has lost the join round, but its configuration has won. It is void
+/// unless the cluster's configuration still has the lineage that it `replaces`.
+struct AdoptConfiguration {
+  std::string xml;
+  cib::Lineage lineage;
+  cib::Lineage replaces;
 };
 
 /// One action for a node to run. `key` is Pacemaker's transition key, and is unique.
@@ -173,6 +184,11 @@ struct GiveUp {
   std::uint32_t node = 0;
   bool is_tolerated = false;  ///< Feature::absent_nodes: the node only becomes absent
 };
+/// Feature::silent_members: that member has sent nothing for long, and becomes a lost daemon.
+struct MemberSilent {
+  std::uint32_t node = 0;
+  std::string session;
+};
 /// The sender has the configuration up to that version on disk. From level 2 on.
 struct Stored {
   cib::Version version;
@@ -246,7 +262,8 @@ using Message =
                  OperationLost, NodeAttribute, ShutdownNode, Leaving, QuorumInfo, PlanReport,
                  GiveUp, Stored, EndRound, Barrier, FenceRequested, FenceStep, FenceStepEnded,
                  FenceEnded, ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
-                 RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport, OweNotifications>;
+                 RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport, OweNotifications,
+                 MemberSilent, AdoptConfiguration>;
 
 /// `session` is the sender's. A message is void if the replica has another session for its sender.
 struct Envelope {

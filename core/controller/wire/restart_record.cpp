@@ -5,6 +5,15 @@
 
 namespace mainstay::controller {
 
+static void fields(Codec& codec, Resumable& resumable) {
+  codec("position", resumable.position);
+  codec("knows_all", resumable.knows_all);
+  codec("members", resumable.members);
+  codec.member("sessions").rows(resumable.sessions, [](Codec row, auto& id, auto& session) {
+    row.list(id, session);
+  });
+}
+
 static void fields(Codec& codec, RestartRecord& record) {
   codec.member("attributes").rows(record.attributes, [](Codec row, auto& name, auto& value) {
     row.list(Bytes{name}, Bytes{value});
@@ -18,6 +27,17 @@ static void fields(Codec& codec, RestartRecord& record) {
   codec.added("shared_idle_remotes", record.shared_idle_remotes);
   codec.added("arriving", record.arriving);
   codec.added("migrations", record.migrations);
+  codec.optional("node", record.node, !record.node.name.empty());
+  codec.optional("session", record.session);
+  if (codec.is_reading() ? codec.has("failures") : !record.failures.empty()) {
+    codec.member("failures").rows(record.failures, [](Codec row, auto& resource, auto& text) {
+      row.list(resource, Bytes{text});
+    });
+  }
+  codec.optional("resumable", record.resumable);
+  codec.optional("snapshot", Bytes{record.snapshot}, !record.snapshot.empty());
+  codec.optional("owed", Bytes{record.owed}, !record.owed.empty());
+  codec.optional("written_at", record.written_at);
 }
 
 std::string encode(const RestartRecord& record) {

@@ -5,11 +5,14 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "core/cib/kept_failures.h"
 #include "core/fencing/record.h"
+#include "core/model/view.h"
 #include "core/planner/migrations.h"
 
 namespace mainstay::controller {
@@ -23,6 +26,15 @@ struct IdleRemotes {
   std::uint32_t hosts = 0;  ///< in the ring
   std::map<std::string, std::string> nodes{};
   bool operator==(const IdleRemotes&) const = default;
+};
+
+/// What a join round must know of the snapshot that a daemon has left when it handed over.
+struct Resumable {
+  std::uint64_t position = 0;  ///< see Replica::position()
+  bool knows_all = false;      ///< see InCluster
+  std::set<std::uint32_t> members{};
+  std::map<std::uint32_t, std::string> sessions{};  ///< of the members and the lost daemons
+  bool operator==(const Resumable&) const = default;
 };
 
 struct RestartRecord {
@@ -39,6 +51,16 @@ struct RestartRecord {
   /// See RemoteNodes::idle(); only if the ring has no other node.
   std::map<std::string, std::string> idle_remotes{};
   IdleRemotes shared_idle_remotes{};  ///< if the ring has other nodes
+
+  // Feature::resumed_state
+  model::Node node{};  ///< the one that has written this
+  std::string session{};
+  cib::Failures failures{};  ///< of this node; valid in any ring
+  std::optional<Resumable> resumable{};
+  /// The rest belongs to `resumable`, and is never sent.
+  std::string snapshot{};
+  std::string owed{};      ///< an encoded list, see OwedNotifications
+  Duration written_at{0};  ///< by the steady clock
   bool operator==(const RestartRecord&) const = default;
 };
 

@@ -22,6 +22,7 @@ class Counters {
   void add(const std::string& event);
   void on_effect(const std::string& node, const controller::Effect& effect);
   void clear() { counts_.clear(); }
+  const std::map<std::string, std::size_t>& all() const { return counts_; }
   std::size_t count(const std::string& pattern) const;
 
   /// Call it for a fault or a command, whose first message may follow later.

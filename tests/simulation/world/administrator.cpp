@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/cib/duration.h"
+#include "core/model/node_activity.h"
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/world/cib_command.h"
 #include "tests/simulation/world/cluster_command.h"
@@ -143,6 +144,9 @@ void Administrator::execute(Node& node, const Args& args, const std::function<vo
   } else if (args == Args{"stop"}) {
     on_stopped(node);
     node.stop_daemon();
+  } else if (args == Args{"quorum", "unblock"}) {
+    send_request(node, {"attrd_updater", model::kForcedQuorumAttribute, "1"},
+                 [this, &node] { world_.corosync.force_quorum(node.id); });
   } else if (args[0] == "cluster") {
     // Two people do not edit corosync.conf at the same time.
     const bool edits = args.at(1) == "node";

@@ -117,7 +117,7 @@ void AgentHost::run(const executor::RunFrame& frame) {
                   outcome.exit_code, outcome.took.count());
   }
   Running& running = running_[frame.id] = {frame.resource};
-  if (is_fencing) {
+  if (is_fencing || !is_plugin()) {
     running.process_group = node().next_pid();
     send_frame(executor::SpawnedFrame{frame.id, running.process_group});
   }

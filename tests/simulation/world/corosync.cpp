@@ -76,6 +76,13 @@ void Corosync::heal(NodeId id) {
   connectivity_changed();
 }
 
+void Corosync::force_quorum(NodeId id) {
+  if (is_running(id)) {
+    quorum_.force(instances_.at(id).ring->nodes);
+    update_quorum();
+  }
+}
+
 void Corosync::lose_quorum_device(Duration duration) {
   ++device_outages_;
   update_quorum();

@@ -44,6 +44,7 @@ class Corosync {
   void partition(const NodeSet& side, Duration duration);
   /// Ends the partitions that cut this node off.
   void heal(NodeId id);
+  void force_quorum(NodeId id);
   void lose_quorum_device(Duration duration);
   /// Call when a hang begins or ends.
   void connectivity_changed();

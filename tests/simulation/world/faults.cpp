@@ -90,6 +90,10 @@ void corrupt_store(World& /*world*/, Node& node, const Step& /*step*/) {
   node.damage_store();
 }
 
+void erase_store(World& /*world*/, Node& node, const Step& /*step*/) {
+  node.overwrite_store("");
+}
+
 void black_out(World& world, Node& /*node*/, const Step& step) {
   for (Node& each : world.nodes) {
     lose_power(world, each, step);
@@ -262,6 +266,7 @@ const std::map<std::string, FaultKind>& fault_kinds() {
       {"clock-skew", {skew_clock, Reach::nothing}},
       {"quorum-device-loss", {lose_quorum_device, Reach::cluster}},
       {"store-corruption", {corrupt_store, Reach::nothing}},
+      {"store-loss", {erase_store, Reach::nothing}},
       {"scheduler-slow", {slow_down_scheduler, Reach::nothing}},
       {"false-hint", {send_hint, Reach::nothing}},
       {"agent-exit", {set_exit_code, Reach::resource}},

@@ -89,10 +89,11 @@ void begin_action(World& world, Node& node, const model::ActionRequest& request,
   world.oracle.check_exclusive(node);
 }
 
-/// A live migration hands the service over in one step, when the source completes its part.
+/// A live migration hands the service over in one step, when the source completes its part. That
+/// requires a last write to the storage.
 void migrate(World& world, Node& source, const model::ActionRequest& request) {
   Node& target = world.node(node_id(request.meta.at("migrate_target")));
-  if (target.is_up() && source.services.erase(request.resource) > 0) {
+  if (target.is_up() && source.reaches_data() && source.services.erase(request.resource) > 0) {
     target.services.try_emplace(request.resource, Service{.ready = world.loop.now()});
     world.oracle.check_exclusive(target);
   }
@@ -132,6 +133,9 @@ AgentRun run_working_agent(World& world, Node& node, AgentContext& context,
   }
   if (action != "stop" && action != "notify" && !node.services.contains(request.resource)) {
     return {model::kOcfNotRunning, took};
+  }
+  if (action == "migrate_to" && !node.reaches_data()) {
+    return {model::kOcfErrGeneric, took};
   }
   if (world.scenario.has("early-attributes")) {
     publish_early(world, node, context, request, took);

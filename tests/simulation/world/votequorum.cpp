@@ -71,6 +71,12 @@ bool Votequorum::decide(const NodeSet& ring) {
   return quorate;
 }
 
+void Votequorum::force(const NodeSet& ring) {
+  for (const NodeId id : ring) {
+    voters_.at(id) = {.expected_votes = votes_of(ring), .quorate = true};
+  }
+}
+
 void Votequorum::window_expired(const NodeSet& ring) {
   for (const NodeId id : ring) {
     if (Voter& voter = voters_.at(id); mode_ == "last_man_standing" && voter.quorate) {

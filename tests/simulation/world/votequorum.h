@@ -30,6 +30,8 @@ class Votequorum {
   void assign_device_vote(const std::vector<NodeSet>& partitions);
   /// Decides on a complete ring, and records the decision on its members.
   bool decide(const NodeSet& ring);
+  /// An administrator cancels wait_for_all, and lowers the expected votes to those of the ring.
+  void force(const NodeSet& ring);
   /// The ring has lasted for last_man_standing_window.
   void window_expired(const NodeSet& ring);
 

@@ -218,13 +218,15 @@ std::vector<Message> cluster_messages() {
           WriteDampened{"name", 1},
           Returned{true},
           PowerOnEnded{"id", "\xff"},
-          OweNotifications{{DispatchedAction{}}},
           RemoteConnected{},
           RemoteConnected{"far1", full_welcome()},
           RemoteUnreachable{"far1", 1, LinkFault::rejected, "reason"},
           RemoteLost{"far1", 1},
           RemoteReturned{"far1", 1},
-          RemoteReport{"far1", 1, 2, "\xff"}};
+          RemoteReport{"far1", 1, 2, "\xff"},
+          OweNotifications{{DispatchedAction{}}},
+          MemberSilent{1, "session"},
+          AdoptConfiguration{"<cib/>", {{1, 2}, {3, 0}}, {{1, 1}}}};
 }
 
 /// Every alternative of the variant must have a sample.

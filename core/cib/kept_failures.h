@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// A node's failures outlast a restart of its daemon, although its history is erased. An entry in
+// the history would prevent the probe, so each failure returns only with the probe's result. A
+// failure during the restart is not lost either: the probe leaves it to the monitor.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "core/cib/document.h"
+
+namespace mainstay::cib {
+
+/// By resource: the entry of its last failure, as XML.
+using Failures = std::map<std::string, std::string>;
+
+/// Those of the resources that have a fail count on that node. It includes the kept ones.
+Failures counted_failures(const Document& document, const std::string& node);
+/// Marks these resources for a probe. Call it after the history of the node was erased.
+void keep_failures(Document& document, const std::string& node, const Failures& failures);
+/// Call it after a probe was recorded. A failure that was not recovered becomes the latest entry
+/// again, and any other the earliest. A probe that has failed itself replaces it. Returns whether
+/// the history has changed.
+bool restore_failure(Document& document, const std::string& node, const std::string& resource);
+
+/// By resource: the exit code that its recurring monitor expects, if that has run since the last
+/// action.
+using MonitoredRoles = std::map<std::string, int>;
+
+/// It includes the kept ones.
+MonitoredRoles monitored_roles(const Document& document, const std::string& node);
+/// Call it after these resources were marked for a probe. The role is kept until the next result.
+void keep_roles(Document& document, const std::string& node, const MonitoredRoles& roles);
+std::optional<int> kept_role(const Document& document, const std::string& node,
+                             const std::string& resource);
+
+/// Removes the kept failures and roles, which earlier releases do not maintain.
+void forget_kept(Document& document);
+
+}  // namespace mainstay::cib
