@@ -30,8 +30,12 @@ std::string failure_text(const pugi::xml_node& history) {
     return {};
   }
   const bool is_recovered = history.find_child([&](const pugi::xml_node& entry) {
-    return value_of(entry, "operation") != "notify" &&
-           entry.attribute("call-id").as_llong() > failure.attribute("call-id").as_llong();
+    const std::string_view task = value_of(entry, "operation");
+    // A pending start has replaced the entry of the stop.
+    return entry.attribute("op-status").as_int() == model::kOpPending
+               ? task == "start" || task == "promote"
+               : task != "notify" && entry.attribute("call-id").as_llong() >
+                                         failure.attribute("call-id").as_llong();
   });
   pugi::xml_document copy;
   copy.append_copy(failure).attribute("call-id") = is_recovered ? 0 : 1;

@@ -203,6 +203,8 @@ void Controller::State::fire(std::uint64_t timer) {
     case Timer::answer_deadline:
     case Timer::setbacks:
     case Timer::attribute_answer:
+    case Timer::witness:
+    case Timer::restart_pause:
       break;  // settle() looks what is due
     case Timer::recheck:
       fencer_.end_pauses();

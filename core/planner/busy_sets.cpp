@@ -163,11 +163,23 @@ Waits for_interrupted_actions(const Draft& draft) {
   return waits;
 }
 
-/// The scheduler would not notify the instances on such a node.
+/// The scheduler would place resources as if such a node were full, and not notify its instances.
 Waits for_returning_daemons(const Draft& draft) {
+  if (draft.ignores_sets()) {
+    return {};
+  }
+  if (draft.situation().is_restart_likely) {
+    const auto is_change = [](const GraphAction& action) {
+      return changes_state(subject_of(action)) && !is_of_connection(action);
+    };
+    return {
+        {Wait::Kind::forbidden,
+         draft.own_operations(is_change),
+         {},
+         "mainstayd on a node may be restarting, so resources start and stop in a few seconds"}};
+  }
   Waits waits;
-  for (const std::string& node :
-       draft.ignores_sets() ? std::set<std::string>() : draft.situation().returning) {
+  for (const std::string& node : draft.situation().returning) {
     std::set<std::string> instances;
     for (const cib::ActiveResource& active : cib::active_resources(draft.document(), node)) {
       instances.insert(model::without_number(active.resource));

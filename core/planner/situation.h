@@ -52,6 +52,8 @@ struct Situation {
   std::set<std::string> without_executor{};
   /// Those of them whose daemon either returns or is fenced within a limited time.
   std::set<std::string> returning{};
+  /// A daemon was lost only a moment ago, and is probably restarting.
+  bool is_restart_likely = false;
   /// The history of these nodes was erased while they kept their resources.
   std::set<std::string> restarted{};
   /// The guests whose connection cannot start until their container restarts.

@@ -25,6 +25,9 @@ SMALL = (
     (REFUTED, f"{TWO_NODE} FAULTS=1 CHANGES=2 OLD_CONFIRMATION ONLY_FINAL_LOSS"),
     # Failed writes count as copies.
     (REFUTED, f"{DEVICE} FAULTS=2 CHANGES=1 OLD_FAILED_WRITES ONLY_FINAL_LOSS"),
+    (HOLDS, f"{TWO_NODE} FAULTS=2 CHANGES=1 FORCING"),
+    # The survivor's change loses to the configuration from which it was made.
+    (REFUTED, f"{TWO_NODE} FAULTS=2 CHANGES=1 FORCING OLD_CHOICE"),
     (HOLDS, "REMOTE FAULTS=3 ACTIONS=6"),
     # The lost holder of a remote node has sent it a start that the others never received.
     (REFUTED, "REMOTE FAULTS=1 ACTIONS=3 NO_UNCERTAINTY"),
@@ -45,6 +48,10 @@ NIGHT = (
     (REFUTED, f"{THREE} FAULTS=3 CHANGES=1 OLD_FAILED_WRITES ONLY_FINAL_LOSS"),
     (REFUTED, f"{DEVICE} FAULTS=2 CHANGES=1 OLD_ACKNOWLEDGEMENT"),
     (REFUTED, f"{TWO_NODE} FAULTS=2 CHANGES=1 OLD_SILENT_HOSTS"),
+    (HOLDS, f"{TWO_NODE} FAULTS=2 CHANGES=2 FORCING"),
+    (HOLDS, f"{THREE} FAULTS=2 CHANGES=1 STORE_LOSS"),
+    # Two nodes that have lost their stores confirm an empty configuration.
+    (REFUTED, f"{THREE} FAULTS=3 CHANGES=1 STORE_LOSS OLD_WITNESSES"),
     (REFUTED, f"{TWO_NODE} FAULTS=1 CHANGES=0 NO_FENCING"),
 )
 

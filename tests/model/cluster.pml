@@ -33,6 +33,8 @@ typedef Node {
   bool has_ring;   /* Facts::ring */
   bool knows_all;
   bool confirmed;
+  bool forced;     /* Authority::is_forced */
+  byte storeless; /* the members that are no witnesses */
   Copy memory;
 
   Copy disk;
@@ -50,11 +52,13 @@ byte faults;      /* so far */
 byte changes;     /* so far */
 byte promised;    /* changes that were acknowledged without a warning */
 
-hidden byte i, j, k, group, seq, winner, joined, holders, gap, offers_quorum;
+hidden byte i, j, k, group, seq, winner, source, empties, joined, holders, gap, offers_quorum;
 hidden int rank, best;
 
 #define me node[_pid]
 #define OTHERS_DOWN(n) ((n.members | n.down) == ALL)
+#define WITNESSES(n) (n.members & ~n.storeless)
+#define IS_ANCESTOR(a, b) ((a & b) == a && a != b)
 #define IS_DC (me.members != 0 && me.dc == _pid)
 #define IS_STORED(n) \
   (n.disk.changes == n.memory.changes && n.disk.ring == n.memory.ring && n.disk.epoch == n.memory.epoch)
@@ -63,9 +67,9 @@ hidden int rank, best;
 #if defined(OLD_SILENT_HOSTS)
 #define HAS_ALL_CHANGES(n) (n.quorate)
 #elif defined(TWO_NODE)
-#define HAS_ALL_CHANGES(n) (n.quorate && (n.knows_all || MAJORITY(n.members)))
+#define HAS_ALL_CHANGES(n) (n.quorate && (n.knows_all || MAJORITY(WITNESSES(n)) || n.members == ALL))
 #else
-#define HAS_ALL_CHANGES(n) (n.quorate && (n.knows_all || MAJORITY(n.members) || n.hosts == n.members))
+#define HAS_ALL_CHANGES(n) (n.quorate && (n.knows_all || MAJORITY(WITNESSES(n)) || n.members == ALL || n.hosts == WITNESSES(n)))
 #endif
 
 /* Controller::State::is_confirmed */
@@ -98,6 +102,10 @@ inline end_daemon(n) {
   node[n].members = 0; node[n].dc = 0; node[n].waiting = 0;
   node[n].has_facts = false; node[n].has_ring = false; node[n].knows_all = false;
   node[n].write_failed = false;
+  node[n].storeless = 0;
+#if defined(STORE_LOSS) && !defined(OLD_WITNESSES)
+  if :: node[n].disk.ring == 0 && node[n].disk.changes == 0 -> node[n].storeless = BIT(n) :: else fi;
+#endif
   copy(node[n].memory, node[n].disk)
 }
 
@@ -105,7 +113,7 @@ inline power_off(n) {
   end_daemon(n);
   powered = powered & ~BIT(n);
   running = running & ~BIT(n);
-  node[n].hosts = 0; node[n].quorate = false; node[n].saw_all = false;
+  node[n].hosts = 0; node[n].quorate = false; node[n].saw_all = false; node[n].forced = false;
   node[n].down = 0
 }
 
@@ -140,6 +148,33 @@ inline form_ring() {
   }
 }
 
+/* choose_configuration and AdoptConfiguration. Nothing else of the state of `winner` changes. */
+inline choose_configuration() {
+  source = winner;
+#ifndef OLD_CHOICE
+  EACH(j) { if :: HAS(group, j) && node[j].members != 0 && node[j].forced && !gap -> source = j :: else fi };
+  EACH(k) {
+    EACH(j) {
+      if :: HAS(group, j) && IS_ANCESTOR(node[source].memory.changes, node[j].memory.changes) -> source = j :: else fi
+    }
+  };
+#endif
+  EACH(j) {
+    /* A configuration never loses to its own ancestor. */
+    assert(!HAS(group, j) || !IS_ANCESTOR(node[source].memory.changes, node[j].memory.changes));
+    /* A running survivor with a forced quorum keeps its changes. */
+    assert(!HAS(group, j) || node[j].members == 0 || !node[j].forced || gap || node[source].forced ||
+           (node[source].memory.changes & node[j].memory.changes) == node[j].memory.changes);
+    /* Only that can cost an acknowledged change, and only if both sides have changes. */
+    if
+    :: HAS(group, j) && node[source].forced && (node[source].memory.changes & ~node[j].memory.changes) != 0 ->
+       promised = promised & node[source].memory.changes
+    :: else
+    fi
+  };
+  node[winner].memory.changes = node[source].memory.changes
+}
+
 /* SyncRound::decide and Replica::admit, for the daemons of `group`. */
 inline join_round() {
   best = -1;
@@ -160,6 +195,11 @@ inline join_round() {
     :: else
     fi
   };
+#ifndef ONLY_FINAL_LOSS
+  choose_configuration();
+#endif
+  empties = 0;
+  EACH(j) { if :: HAS(group, j) -> empties = empties | (node[j].storeless & BIT(j)) :: else fi };
   if
   :: node[winner].members == 0 ->
      node[winner].dc = winner;
@@ -173,7 +213,7 @@ inline join_round() {
        copy(node[j].memory, node[winner].memory);
        node[j].dc = node[winner].dc;
        node[j].down = node[winner].down & ~group;
-       node[j].knows_all = gap; node[j].confirmed = gap;
+       node[j].knows_all = gap; node[j].confirmed = gap; node[j].storeless = empties;
        node[j].has_facts = false; node[j].has_ring = false;
        if :: HAS(joined, j) -> node[j].waiting = 0; node[j].write_failed = false :: else fi
     :: else
@@ -274,6 +314,23 @@ end:
      }
 #endif
 
+#ifdef STORE_LOSS
+  /* Another disk still has every acknowledged change. */
+  :: d_step {
+       faults < FAULTS && HAS(powered, _pid) && _pid != 0 && node[0].disk.ring > 0 &&
+       (node[0].disk.changes & promised) == promised && me.waiting == 0 && changes == CHANGES && promised != 0 ->
+       faults++; me.disk.changes = 0; me.disk.ring = 0; me.disk.epoch = 0;
+       power_off(_pid); new_views(); check()
+     }
+#endif
+#ifdef FORCING
+  /* `quorum unblock`, after the administrator has made sure that the other node is off. */
+  :: d_step {
+       me.members != 0 && !me.quorate && powered == BIT(_pid) ->
+       me.saw_all = true; me.quorate = true; me.forced = true; me.has_facts = false; me.has_ring = false
+     }
+#endif
+
   /* A clean stop; the host stays in the ring. */
   :: d_step {
        faults < FAULTS && me.has_facts -> faults++;
@@ -298,6 +355,8 @@ end:
          :: HAS(me.members, k) ->
             node[k].has_facts = true; node[k].has_ring = gap; node[k].confirmed = gap;
             node[k].knows_all = (node[k].quorate -> (gap || HAS_ALL_CHANGES(node[k])) : node[k].knows_all);
+            node[k].storeless = (node[k].knows_all -> 0 : node[k].storeless);
+            node[k].forced = node[k].forced && !MAJORITY(me.members);
             note_accepted(node[k])
          :: else
          fi
@@ -319,7 +378,8 @@ end:
        };
        changes++
      }
-  :: d_step { CHANGES > 0 && me.has_facts && !IS_STORED(me) -> copy(me.disk, me.memory); me.write_failed = false }
+  :: d_step { CHANGES > 0 && me.has_facts && !IS_STORED(me) && !(HAS(me.storeless, _pid) && me.memory.ring > 0) ->
+       copy(me.disk, me.memory); me.write_failed = false }
 
   /* Disks::assess. An answer with a warning promises nothing, so it is not modelled. */
   :: d_step {

@@ -36,7 +36,9 @@ add_test(NAME simulation_remote_situations COMMAND simulation_generated --no-shr
 file(GLOB written CONFIGURE_DEPENDS scenarios/cluster/*.txt)
 add_test(NAME simulation_written COMMAND simulation_generated ${written})
 add_test(NAME simulation_oracle COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/oracle_test.py $<TARGET_FILE:simulation_generated>)
-mainstay_describe_tests(simulation_oracle simulation_written simulation_remote_situations simulation_found simulation_generated
+set(restarts ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/restarts.py $<TARGET_FILE:simulation_generated>)
+add_test(NAME simulation_restarts COMMAND ${restarts} --count 60)
+mainstay_describe_tests(simulation_restarts simulation_oracle simulation_written simulation_remote_situations simulation_found simulation_generated
   LABEL simulation COST 30 TIMEOUT 900)
 set(search ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/search.py --simulation $<TARGET_FILE:simulation_generated>
   --program $<TARGET_FILE:mainstay> --older $<TARGET_FILE:simulate-as-2.1>)
@@ -47,5 +49,6 @@ mainstay_long_test(gate_simulation_generated GATE SEEDS 6 1000 COMMAND ${search}
 mainstay_long_test(gate_simulation_dense GATE SEEDS 3 1000 COMMAND ${search} --dense --first {seed} --count 1000)
 mainstay_long_test(night_simulation_generated SEEDS 90 10000 COMMAND ${search} --first {seed} --count 10000)
 mainstay_long_test(night_simulation_dense SEEDS 20 5000 COMMAND ${search} --dense --first {seed} --count 5000)
+mainstay_long_test(night_simulation_restarts SEEDS 10 1000 COMMAND ${restarts} --first {seed} --count 1000)
 mainstay_long_test(night_thousand_remotes WEIGHT 3 TIMEOUT 21600
   COMMAND $<TARGET_FILE:simulation_generated> --no-shrink ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/thousand_remotes.txt)

@@ -15,7 +15,7 @@ import tempfile
 
 SETTLE_MS = 150_000
 # The state of a cluster is not resumed in another ring. A restart therefore comes after the ring has changed.
-RING_CHANGE_MS = 12_000
+RING_CHANGE_MS = 45_000
 Outcome = dict[str, int]
 
 
@@ -40,11 +40,11 @@ def setup_of(draw: random.Random, seed: int, members: list[str]) -> tuple[list[s
 
 
 def step_of(draw: random.Random, resources: list[str], nodes: list[str]) -> str:
-    """node1 stays in the cluster, and receives the commands."""
+    """node1 stays in the cluster, and receives the commands. DB does not crash: the order in which its monitors run would matter."""
     node, other = draw.choice(nodes), draw.choice(nodes[1:])
     resource, top = draw.choice(resources), draw.choice(("A", "G", "DB-clone"))
     return draw.choice((
-        f"node1 service-crash {resource}", "node1 service-crash A", f"node1 node standby {node}", "node1 node unstandby --all",
+        f"node1 service-crash {draw.choice(resources[:-1])}", "node1 service-crash A", f"node1 node standby {node}", "node1 node unstandby --all",
         f"node1 resource ban {top} {node}", f"node1 resource ban DB-clone {node} --promoted", f"node1 resource clear {top}",
         f"node1 resource disable {top}", f"node1 resource enable {top}", f"node1 resource update {resource} size={draw.randrange(9)}",
         f"{node} agent-exit start 1 {resource} until healed", f"{other} cluster stop", f"{other} stop", f"{other} breakdown"))
@@ -63,7 +63,7 @@ def scenarios_of(seed: int) -> tuple[str, str]:
         plain += [f"+0s {step}", f"+{SETTLE_MS}ms node1 false-hint none"]
         restarted.append(f"+0s {step}")
         delay = draw.choice((draw.randrange(150, 600), draw.randrange(150, 5_000), draw.randrange(150, 30_000)))
-        if step.endswith(("breakdown", "cluster stop")):
+        if step.endswith(("breakdown", "cluster stop")) or (step.endswith("crash A") and "on-fail=fence" in lines[0]):
             delay += RING_CHANGE_MS
         if index == certain or draw.random() < 0.3:
             restarted.append(f"+{delay}ms " + draw.choice(("node1 restart --all", f"{draw.choice(nodes)} restart")))

@@ -44,7 +44,9 @@ enum Timer : std::uint64_t {
   result_batch,
   late_record,
   setbacks,
-  attribute_answer
+  attribute_answer,
+  witness,
+  restart_pause
 };
 
 class Context {

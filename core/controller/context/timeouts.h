@@ -12,6 +12,9 @@ inline Duration lost_daemon_timeout(const cib::Document& document) {
   return cib::cluster_duration(document, "lost-daemon-timeout");
 }
 
+/// The time in which a daemon that restarts is usually back in its cluster.
+inline constexpr Duration kDaemonRestart{3'000};
+
 /// How long the cluster waits for an unreachable node in maintenance mode before it stops probing
 /// it.
 inline constexpr Duration kAbsenceTimeout{10'000};

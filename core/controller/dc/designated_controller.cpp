@@ -304,6 +304,7 @@ void DesignatedController::lead(const QuorumInfo& quorum_info,
   }
   own.sent_quorum_info.reset();
   watch_lost();
+  watch_restarts();
   watch_dampening();
   if (!own.undelivered.empty()) {
     return;  // their place in the order is not known yet
@@ -464,6 +465,7 @@ planner::Situation DesignatedController::situation(bool alone) {
       .unfinished = own.transitions.hand_over(node_.in_flight(), owed_, former_relations_),
       .without_executor = nodes_without_executor(node_, alone),
       .returning = returning_nodes(node_),
+      .is_restart_likely = own.pauses,
       .restarted = own.unprobed_remotes,
       .unseen_hosts = unseen_hosts(node_),
       .has_uncertain_remotes = holds_starts_,
@@ -759,8 +761,8 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
         std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
         " s (lost-daemon-timeout), active resources keep running and no others are started");
   }
-  report.idle = !own.outdated && !own.only_probes && !own.pending && own.undelivered.empty() &&
-                node_.fencings().running().empty() && !has_work();
+  report.idle = !own.outdated && !own.pauses && !own.only_probes && !own.pending &&
+                own.undelivered.empty() && node_.fencings().running().empty() && !has_work();
   if (report.idle) {
     own.announcements = {};  // Their actions were blocked, and may run much later.
     report.waiting.clear();
@@ -769,6 +771,25 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
   if (!own.sent_report || !(*own.sent_report == report)) {
     own.sent_report = report;
     node_.send(report);
+  }
+}
+
+/// See planner::Situation::is_restart_likely.
+void DesignatedController::watch_restarts() {
+  TimePoint until;
+  for (const auto& [id, since] : log_.lost_since) {
+    const Member& member = node_.nodes().lost().at(id);
+    if (!member.session.empty() && !member.leaving) {
+      until = std::max(until, since + kDaemonRestart);
+    }
+  }
+  const bool pauses = node_.now().steady < until;
+  if (std::exchange(term_->pauses, pauses) && !pauses) {
+    term_->transitions.mark_partial();
+    term_->needs_plan = true;
+  }
+  if (pauses) {
+    node_.emit(ArmTimer{restart_pause, until});
   }
 }
 

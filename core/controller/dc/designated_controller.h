@@ -110,6 +110,7 @@ class DesignatedController {
     bool outdated = true;       ///< something happened that the plan does not include
     bool needs_plan = false;    ///< for the idle sets; the transitions of the others continue
     bool needs_review = false;  ///< see review_ended_transitions()
+    bool pauses = false;        ///< see watch_restarts()
     Transitions transitions;
     std::optional<Review> review;
     std::optional<PendingPlan> pending;
@@ -165,6 +166,7 @@ class DesignatedController {
   void record_owed();
   void report_if_slow(const std::vector<std::string>& silent_hosts);
   void watch_lost();
+  void watch_restarts();
   void watch_deadlines();
   void watch_dampening();
   void report(const std::vector<std::string>& silent_hosts);

@@ -5,6 +5,8 @@
 
 #include "core/base/format.h"
 #include "core/cib/query.h"
+#include "core/controller/context/timeouts.h"
+#include "core/controller/dc/plan_input.h"
 
 namespace mainstay::controller {
 namespace {
@@ -121,12 +123,27 @@ void Departure::release() {
   progress_->stage = Stage::released;
 }
 
+/// A daemon that is restarting would fence this node unless it learns of its clean departure.
+bool Departure::awaits_witness() {
+  if (node_.nodes().members().size() > 1 || returning_nodes(node_).empty()) {
+    return false;
+  }
+  if (!progress_->witness_due) {
+    progress_->witness_due = node_.now().steady + kDaemonRestart;
+    node_.emit(ArmTimer{Timer::witness, *progress_->witness_due});
+  }
+  return node_.now().steady < *progress_->witness_due;
+}
+
 void Departure::send_leave_message() {
   if (!progress_ || progress_->stage != Stage::released || !node_.synced()) {
     return;
   }
   // No other member may be left to switch a fenced node on.
   if (!node_.fencings().power_ons().empty()) {
+    return;
+  }
+  if (awaits_witness()) {
     return;
   }
   std::string held;

@@ -70,10 +70,12 @@ class Departure {
     Stage stage = Stage::wanted;
     std::string held_by = {};     ///< failed stops that hold it up, as last logged
     std::string waited_for = {};  ///< as last logged
+    std::optional<TimePoint> witness_due = {};
   };
 
   void begin();
   bool gives_up_alone();
+  bool awaits_witness();
   void send_leave_message();
   void come_back();
   void end_local_shutdown();

@@ -114,6 +114,9 @@ bool Authority::accept(const QuorumInfo& quorum_info) {
 
 void Authority::take_authority_from(const QuorumInfo& quorum_info) {
   auto& cluster = *place_.in<InCluster>();
+  // Its cluster has a past, so the empty store may have had a change that the others lack.
+  store_lost_ =
+      store_lost_ || (began_empty_ && node_.replica().configurations().accepted().ring > 0);
   cluster.confirmed =
       node_.supports(Feature::store_reports) ? quorum_info.ring.has_value() : quorum_info.quorate;
   if (!quorum_info.quorate) {
@@ -169,7 +172,7 @@ std::vector<std::string> Authority::notices() const {
   if (cluster == nullptr) {
     return {};
   }
-  if (store_lost_) {
+  if (store_lost_ && !began_empty_) {
     return {
         "the stored configuration of this node was damaged, so the configuration in use may be "
         "outdated. Start the other nodes"};

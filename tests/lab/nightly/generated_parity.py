@@ -3,7 +3,7 @@
 
 After each step the same resources must run on the same nodes, in the same roles and with the same parameters, and the same fence
 actions must have run. Each resource must have had the same sequence of actions on each node. The evidence is what the agents
-recorded.
+recorded. The runs with notifications also compare each notification and its variables.
 """
 
 import itertools
@@ -14,7 +14,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from harness import parity_steps
+from harness import notify_steps, parity_steps
 from harness.errors import LabError
 from harness.files import write
 from harness.lab import Lab
@@ -24,6 +24,7 @@ from harness.process import poll
 from harness.running import ROOT
 
 STEPS = ("fault", "fault", "command", "command", "command", "procedure", "procedure")
+NOTIFYING_STEPS = 3
 AGREEMENT_S = 30
 
 
@@ -77,7 +78,7 @@ class Pair:
         with ThreadPoolExecutor() as workers:
             list(workers.map(act, (self.ours, self.theirs)))
 
-    def configure(self, cluster, resources, constraints):
+    def configure(self, cluster, resources, constraints, prepare=None):
         """Replaces the previous run's configuration, and starts everything at once."""
         cluster.start(*(node for node in self.nodes if node not in cluster.members))
         cluster.run("crm_attribute -t crm_config -n stop-all-resources -v true")
@@ -88,6 +89,8 @@ class Pair:
         cluster.run(f"cibadmin --replace --scope constraints --xml-text '<constraints>{constraints}</constraints>'")
         cluster.run("; ".join(f"crm_standby -N {node} -v off" for node in self.nodes) + "; crm_resource --cleanup")
         cluster.settle()
+        if prepare:
+            prepare(cluster)
         cluster.forget_fence_actions()
         cluster.forget_actions()
         cluster.run("crm_attribute -t crm_config -n stop-all-resources -v false")
@@ -116,7 +119,8 @@ class Pair:
             place.startswith("P started") and was_last_demoted(self.theirs, place.split()[-1]) for place in only_theirs)
 
     def compare_sequences(self, unobserved=""):
-        ours, theirs = self.ours.action_sequences(), self.theirs.action_sequences()
+        ours, theirs = ({place: list(map(notify_steps.comparable, actions)) for place, actions in each.action_sequences().items()}
+                        for each in (self.ours, self.theirs))
         found = []
         for resource, node in sorted({*ours, *theirs}):
             sequences = ours.get((resource, node), []), theirs.get((resource, node), [])
@@ -169,11 +173,30 @@ class Pair:
         print(f"  same: {', '.join(self.ours.places())}; fenced: {', '.join(self.ours.fence_actions()) or 'no node'}", flush=True)
 
 
+class NotifyingPair(Pair):
+    def run(self, seed):
+        dice = random.Random(seed)
+        resources, constraints = notify_steps.configuration(dice, self.nodes)
+        scores = notify_steps.new_scores(dice, self.nodes)
+        self.on_both(lambda cluster: self.configure(cluster, resources, constraints, scores.apply))
+        for number in range(NOTIFYING_STEPS + 1):
+            if number > 0:
+                step = dice.choice(notify_steps.steps(dice, self.ours))
+                print(f"  {step.text}", flush=True)
+                self.on_both(notify_steps.new_scores(dice, self.nodes).apply)
+                self.on_both(step.apply)
+            self.compare()
+            self.compare_sequences()
+        print(f"  same: {', '.join(self.ours.places())}", flush=True)
+
+
 @pytest.mark.requires("pacemakerd")
 @pytest.mark.hosts(debs=["mainstay", "mainstay-remote"])
-@pytest.mark.parametrize("host_names", [["node1", "node2"], ["node1", "node2", "node3"], ["node1", "node2", "far1"]],
-                         ids=["2", "3", "remote"])
-def test_generated_parity(request, open_lab, host_names, debs):
+@pytest.mark.parametrize(("host_names", "kind"),
+                         [(["node1", "node2"], Pair), (["node1", "node2", "node3"], Pair), (["node1", "node2", "far1"], Pair),
+                          (["node1", "node2"], NotifyingPair), (["node1", "node2", "node3"], NotifyingPair)],
+                         ids=["2", "3", "remote", "notify2", "notify3"])
+def test_generated_parity(request, open_lab, host_names, kind, debs):
     options = request.config.option
     first_seed, runs = 1 if options.seed is None else options.seed, options.runs
     left, failed = list(range(first_seed, first_seed + runs)), []
@@ -182,7 +205,7 @@ def test_generated_parity(request, open_lab, host_names, debs):
 
     def run_until_failure(lab, admin):
         with Lab(lab.hosts, lab.debs) as beside:
-            pair = Pair(lab, beside)
+            pair = kind(lab, beside)
             pair.on_both(ManagedCluster.set_up)
             while left:
                 seed = left.pop(0)
