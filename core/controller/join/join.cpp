@@ -581,13 +581,15 @@ void Join::keep_aside_if_diverged(const Replica& cluster, bool was_apart) {
   save_diverged(node_.cib().configuration_text(),
                 formatted("this node had configuration {}, which is not part of the history of the "
                           "cluster's configuration {}",
-                          ours.text(), theirs.text()));
+                          ours.text(), theirs.text()),
+                {{"ours", ours.text()}, {"cluster", theirs.text()}});
 }
 
-void Join::save_diverged(std::string text, std::string why) {
+void Join::save_diverged(std::string text, std::string why, LogFields fields) {
+  fields.emplace_back("reason", why);
   node_.note(LogLevel::error, "cib_diverged",
              "two configurations have diverged; saving the one that the cluster does not use",
-             {{"reason", why}});
+             std::move(fields));
   node_.emit(SaveDivergedCib{.text = std::move(text), .why = std::move(why)});
 }
 

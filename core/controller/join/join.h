@@ -59,7 +59,7 @@ class Join {
   /// Whether this node has waited for the configuration of that member. It waits no longer.
   bool take_configuration_of(std::uint32_t member);
   /// Logs that this configuration was discarded, and has it saved.
-  void save_diverged(std::string text, std::string why);
+  void save_diverged(std::string text, std::string why, LogFields fields = {});
 
   /// For Timer::listen.
   void offer_when_met();
