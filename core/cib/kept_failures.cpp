@@ -129,6 +129,11 @@ void keep_failures(Document& document, const std::string& node, const Failures& 
   }
 }
 
+bool has_kept_failure(const Document& document, const std::string& node,
+                      const std::string& resource) {
+  return !find_history(TreeAccess::of(document), node, resource).attribute(kKeptFailure).empty();
+}
+
 bool restore_failure(Document& document, const std::string& node, const std::string& resource) {
   pugi::xml_node history = find_history(TreeAccess::of(document), node, resource);
   if (!history.attribute(kKeptFailure)) {
@@ -139,7 +144,9 @@ bool restore_failure(Document& document, const std::string& node, const std::str
   history.remove_attribute(kKeptFailure);
   const pugi::xml_node probe = last_action_of(history);
   const int rc = probe.attribute("rc-code").as_int(model::kOcfUnknown);
+  // A probe that has run disproves that the agent is missing.
   if (kept.first_child().name() != std::string_view("lrm_rsc_op") ||
+      kept.first_child().attribute("op-status").as_int() == model::kOpNotInstalled ||
       (rc != model::kOcfOk && rc != model::kOcfNotRunning && rc != model::kOcfRunningPromoted)) {
     return false;
   }

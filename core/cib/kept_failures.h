@@ -19,6 +19,8 @@ using Failures = std::map<std::string, std::string>;
 Failures counted_failures(const Document& document, const std::string& node);
 /// Marks these resources for a probe. Call it after the history of the node was erased.
 void keep_failures(Document& document, const std::string& node, const Failures& failures);
+bool has_kept_failure(const Document& document, const std::string& node,
+                      const std::string& resource);
 /// Call it after a probe was recorded. A failure that was not recovered becomes the latest entry
 /// again, and any other the earliest. A probe that has failed itself replaces it. Returns whether
 /// the history has changed.

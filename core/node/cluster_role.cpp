@@ -150,7 +150,7 @@ void ClusterRole::on_exit() {
 
 // Membership
 
-void ClusterRole::create_controller(model::Node self) {
+void ClusterRole::create_controller(const model::Node& self) {
   // This identifies the process among all that ever run on any node.
   const std::string instance = formatted("{}-{}-{}", self.name, parts_.process_id,
                                          system_.loop.now().wall.time_since_epoch().count());
@@ -184,7 +184,7 @@ void ClusterRole::on_view(const model::View& view) {
       self.name = membership::own_name(self.id, node_.settings().node_name,
                                        cib::name_of_node(cib(), self.id), view.configured);
     }
-    create_controller(std::move(self));
+    create_controller(self);
   }
   node_.watchdog().set_quorum(view.quorate);
   node_.handle(controller::ViewChanged{view});
@@ -254,7 +254,7 @@ std::optional<model::Node> ClusterRole::identity_for_shutdown() const {
 void ClusterRole::shut_down_without_view() {
   if (!controller_ && is_shutting_down_) {
     if (std::optional<model::Node> self = identity_for_shutdown()) {
-      create_controller(std::move(*self));
+      create_controller(*self);
     }
     node_.handle(controller::ShutdownRequested{});
   }

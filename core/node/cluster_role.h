@@ -81,7 +81,7 @@ class ClusterRole final : public Role, private membership::Listener {
   void on_message(std::uint32_t from, std::string_view payload) override;
   void on_disconnected(const Error& reason) override;
 
-  void create_controller(model::Node self);
+  void create_controller(const model::Node& self);
   void announce_watchdog(const model::View& view);
   std::vector<controller::Effect> hold_or_refuse(const controller::Event& event);
   void release_early_requests();

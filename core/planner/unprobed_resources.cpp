@@ -9,6 +9,7 @@
 #include <unordered_set>
 
 #include "core/cib/evidence.h"
+#include "core/cib/kept_failures.h"
 #include "core/cib/query.h"
 #include "core/planner/rules.h"
 
@@ -152,7 +153,11 @@ Indices probes_after_restart(const Draft& draft) {
   Indices probes = draft.operations(
       [&](const GraphAction& action) { return is_probe(action) && nodes.contains(action.node); });
   std::erase_if(probes, [&](std::size_t index) {
-    return draft.is_left_out(index) || !draft.is_unobstructed(index) || !draft.can_start(index);
+    // With on-fail=standby, the failure that a probe restores concerns all sets.
+    if (draft.is_left_out(index)) {
+      return !cib::has_kept_failure(draft.document(), draft[index].node, draft[index].resource);
+    }
+    return !draft.is_unobstructed(index) || !draft.can_start(index);
   });
   return probes;
 }

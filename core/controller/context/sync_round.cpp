@@ -194,6 +194,29 @@ bool SyncRound::has_rival(const std::vector<std::uint32_t>& seniority) const {
   });
 }
 
+/// The members that are not among the winners follow them in seniority.
+void SyncRound::add_joiners(SyncResult& result) const {
+  std::set<std::string> names;
+  for (const std::uint32_t id : result.seniority) {
+    names.insert(offers_.at(id).name);
+  }
+  for (const std::uint32_t id : members_) {
+    if (std::find(result.seniority.begin(), result.seniority.end(), id) == result.seniority.end()) {
+      result.seniority.push_back(id);
+      const Offer& offer = offers_.at(id);
+      result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
+      std::string name = offer.name;
+      while (!names.insert(name).second && supports(result.level, Feature::distinct_names)) {
+        name = model::distinct_name(name, id);
+      }
+      result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
+      if (offer.restart && supports(result.level, Feature::seamless_restart)) {
+        result.restarts[id] = *offer.restart;
+      }
+    }
+  }
+}
+
 SyncResult SyncRound::decide() const {
   std::map<std::uint64_t, Component> components;
   SyncResult result;
@@ -232,25 +255,7 @@ SyncResult SyncRound::decide() const {
       result.seniority.push_back(id);
     }
   }
-  std::set<std::string> names;
-  for (const std::uint32_t id : result.seniority) {
-    names.insert(offers_.at(id).name);
-  }
-  for (const std::uint32_t id : members_) {
-    if (std::find(result.seniority.begin(), result.seniority.end(), id) == result.seniority.end()) {
-      result.seniority.push_back(id);
-      const Offer& offer = offers_.at(id);
-      result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
-      std::string name = offer.name;
-      while (!names.insert(name).second && supports(result.level, Feature::distinct_names)) {
-        name = model::distinct_name(name, id);
-      }
-      result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
-      if (offer.restart && supports(result.level, Feature::seamless_restart)) {
-        result.restarts[id] = *offer.restart;
-      }
-    }
-  }
+  add_joiners(result);
   if (result.quorate || !supports(result.level, Feature::safe_unfencing)) {
     result.fenced.clear();  // a confirmed winner has newer knowledge
   }

@@ -74,6 +74,8 @@ class SyncRound {
   SyncResult decide() const;
 
  private:
+  void add_joiners(SyncResult& result) const;
+
   std::uint64_t ballot_;
   std::vector<std::uint32_t> members_;
   std::map<std::uint32_t, Offer> offers_;

@@ -82,6 +82,7 @@ void AgentHost::kill_group(int process_group) {
   if (found != running_.end()) {
     send_frame(executor::EndedFrame{
         .id = found->first, .exit_code = model::kOcfErrGeneric, .reason = "killed"});
+    world().actions.on_killed(node().id, found->second.resource);
     running_.erase(found);
   }
 }
