@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::size_t kMaxErrorLine = 4096;
 constexpr Duration kMaxPoll{60'000};
+constexpr Duration kCancelPoll{100};
 
 Result<Pipe> pipe_for(Stream stream) {
   Result<Pipe> pipe = stream == Stream::captured ? make_pipe() : Pipe{};
@@ -138,6 +139,9 @@ std::vector<ProcessResult> Process::wait_all(std::span<Process> processes) {
       for (const UniqueFd* fd : {&it.exited_, &it.output_, &it.errors_}) {
         watched.push_back({fd->get(), POLLIN, 0});  // poll() skips those that are closed
       }
+      if (it.request_.is_cancelled) {
+        pause = std::min(pause, kCancelPoll);
+      }
       if (it.deadline_) {
         pause = std::clamp(std::chrono::ceil<Duration>(*it.deadline_ - Clock::now()), Duration{0},
                            pause);
@@ -157,7 +161,9 @@ std::vector<ProcessResult> Process::wait_all(std::span<Process> processes) {
 
 void Process::advance(bool has_exited) {
   read_streams();
-  const bool is_due = deadline_ && *deadline_ <= Clock::now();
+  const bool is_due =
+      (deadline_ && *deadline_ <= Clock::now()) ||
+      (stage_ == Stage::running && request_.is_cancelled && request_.is_cancelled());
   if (has_exited || (is_due && stage_ == Stage::killed)) {
     finish(has_exited);
   } else if (is_due && stage_ == Stage::running && request_.grace > Duration{0}) {

@@ -45,6 +45,8 @@ struct ProcessRequest {
   Duration grace{0};  ///< between SIGTERM and SIGKILL at the timeout
   /// After SIGKILL, a process that hangs in the kernel is abandoned after this time. None: never.
   std::optional<Duration> abandon_after = {};
+  /// Is polled. Once it returns true, the process is terminated as at its timeout.
+  std::function<bool()> is_cancelled = nullptr;
   /// Called with the process id when the child has started, and with 0 when it has exited.
   std::function<void(int)> on_group = nullptr;
   /// Receives each line of stderr, cut to 4 KiB, instead of ProcessResult::errors.

@@ -99,12 +99,10 @@ void HostSlot::interrupt(const JobPtr& job) {
     return;
   }
   job->interrupted = true;
-  if (setup_.plugin.empty()) {
-    abort(job);
-    return;
-  }
   (void)process_->send(encode(CancelFrame{found->first}));
-  end_if_ignored(found->first);
+  if (!setup_.plugin.empty()) {  // The agent host itself terminates a script.
+    end_if_ignored(found->first);
+  }
 }
 
 /// Only the end of its host ends a native action. That must not interrupt a change of a resource.

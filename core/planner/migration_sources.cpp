@@ -10,6 +10,8 @@
 namespace mainstay::planner {
 namespace {
 
+constexpr const char* kCause = "a live migration may still be running";
+
 /// The steps that connect to the node, or that end whatever it runs.
 Indices remedies_for(const Draft& draft, const std::string& node, const std::string& container) {
   Indices found = draft.operations([&](const GraphAction& action) {
@@ -56,7 +58,6 @@ Waits for_migration_sources(const Draft& draft) {
              (action.resource == container ||
               (action.resource == migration.resource && action.node == migration.source));
     });
-    constexpr const char* kCause = "a live migration may still be running";
     waits.push_back({Wait::Kind::preferred, probes, std::move(after), kCause});
     if (!cib::fences_at_startup(document) ||
         !(draft.situation().without_executor.contains(migration.source) ||

@@ -17,7 +17,8 @@ set(night_partial_agents_parameters bookworm trixie sid)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
 # `./test --gate` runs these, and shorter runs of the fault injection.
-set(gate night_safety night_runtime_guarantees night_fencing night_ordinary_life night_upgrade_from_fourth night_el_hosts_el9)
+set(gate night_safety night_runtime_guarantees night_runtime_rules night_fencing night_ordinary_life night_upgrade_from_fourth
+  night_el_hosts_el9)
 
 # These depend on timing, or need both processor cores, as emulated machines do.
 set(alone "fast_failover|switchover_benchmark|nfs|shell_agents|script_events|watchdog|power_cuts|ordinary_life|remote_connections|soak"

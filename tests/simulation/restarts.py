@@ -44,7 +44,8 @@ def step_of(draw: random.Random, resources: list[str], nodes: list[str]) -> str:
     node, other = draw.choice(nodes), draw.choice(nodes[1:])
     resource, top = draw.choice(resources), draw.choice(("A", "G", "DB-clone"))
     return draw.choice((
-        f"node1 service-crash {draw.choice(resources[:-1])}", "node1 service-crash A", f"node1 node standby {node}", "node1 node unstandby --all",
+        f"node1 service-crash {draw.choice(resources[:-1])}", "node1 service-crash A", f"node1 node standby {node}",
+        "node1 node unstandby --all",
         f"node1 resource ban {top} {node}", f"node1 resource ban DB-clone {node} --promoted", f"node1 resource clear {top}",
         f"node1 resource disable {top}", f"node1 resource enable {top}", f"node1 resource update {resource} size={draw.randrange(9)}",
         f"{node} agent-exit start 1 {resource} until healed", f"{other} cluster stop", f"{other} stop", f"{other} breakdown"))

@@ -91,9 +91,10 @@ void AttributeHandler::advance() {
 void AttributeHandler::answer_early(const ChangeAttribute& event) {
   const model::AttributeUpdate& update = event.update;
   if (parts_.clients.is_held(event.request)) {
-    const Status allowed = queued_.size() < kMaxQueued
-                               ? check(event)
-                               : fail(Errc::limit_exceeded, "too many attributes are queued");
+    const Status allowed =
+        queued_.size() < kMaxQueued
+            ? check(event)
+            : fail(Errc::limit_exceeded, "too many attributes are queued. Try again later");
     if (!allowed) {
       return;  // Only the cluster's state can decide that.
     }

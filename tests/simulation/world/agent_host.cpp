@@ -82,7 +82,6 @@ void AgentHost::kill_group(int process_group) {
   if (found != running_.end()) {
     send_frame(executor::EndedFrame{
         .id = found->first, .exit_code = model::kOcfErrGeneric, .reason = "killed"});
-    world().actions.on_killed(node().id, found->second.resource);
     running_.erase(found);
   }
 }
@@ -93,6 +92,13 @@ void AgentHost::receive(const std::string& bytes) {
     plugin_ == "partial" ? observe(*action) : run(*action);
   } else if (const auto* unwatch = std::get_if<executor::UnwatchFrame>(&frame)) {
     watched_.erase(unwatch->resource);
+  } else if (const auto* cancel = std::get_if<executor::CancelFrame>(&frame)) {
+    if (!is_plugin() && running_.erase(cancel->id) > 0) {
+      send_frame(executor::EndedFrame{.id = cancel->id,
+                                      .ending = executor::Ending::timed_out,
+                                      .exit_code = model::kOcfErrGeneric,
+                                      .reason = "terminated"});
+    }
   }
 }
 
@@ -118,7 +124,7 @@ void AgentHost::run(const executor::RunFrame& frame) {
                   outcome.exit_code, outcome.took.count());
   }
   Running& running = running_[frame.id] = {frame.resource};
-  if (is_fencing || !is_plugin()) {
+  if (is_fencing) {
     running.process_group = node().next_pid();
     send_frame(executor::SpawnedFrame{frame.id, running.process_group});
   }

@@ -54,6 +54,16 @@ TEST(RunProcess, EndsWhatIgnoresTheFirstSignal) {
   EXPECT_EQ(end->signal, SIGKILL);
 }
 
+TEST(RunProcess, TerminatesWhatIsCancelled) {
+  ProcessRequest request = shell("exec sleep 1000");
+  request.grace = std::chrono::seconds(60);
+  request.is_cancelled = [] { return true; };
+  const auto end = run_process(request);
+  ASSERT_TRUE(end);
+  EXPECT_TRUE(end->timed_out);
+  EXPECT_EQ(end->signal, SIGTERM);
+}
+
 TEST(RunProcess, BoundsOutput) {
   ProcessRequest request = shell("head -c 1000000 /dev/zero");
   request.max_output = 1000;
