@@ -212,9 +212,7 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
       const auto left =
           std::chrono::ceil<Duration>(call.deadline - std::chrono::steady_clock::now());
       request.timeout = std::min(call.timeout, left + kDescriptionTimeout);
-      if (call.interval > Duration{0}) {
-        request.is_cancelled = link.is_cancelled;
-      }
+      request.is_cancelled = link.is_cancelled;
       for (const ocf::Adjustment* adjust : {&tracking, &std::as_const(adjust_)}) {
         if (*adjust) {
           (*adjust)(request);
