@@ -198,19 +198,6 @@ bool has_failed(const Document& document, const std::string& node, const std::st
   return static_cast<bool>(history.find_child_by_attribute("lrm_rsc_op", "id", key.c_str()));
 }
 
-bool has_migrated(const Document& document, const std::string& resource,
-                  const std::string& source) {
-  const std::string key = resource + "_last_0";
-  const auto states = document.root().child("status").children("node_state");
-  return std::any_of(states.begin(), states.end(), [&](const pugi::xml_node& state) {
-    const pugi::xml_node last = history_of(document, state.attribute("uname").value(), resource)
-                                    .find_child_by_attribute("lrm_rsc_op", "id", key.c_str());
-    return last.attribute("operation").value() == std::string_view("migrate_from") &&
-           last.attribute("migrate_source").value() == source &&
-           last.attribute("op-status").as_int(-1) == 0 && last.attribute("rc-code").as_int(-1) == 0;
-  });
-}
-
 std::vector<std::string> failed_stops(const Document& document, const std::string& node) {
   std::vector<std::string> found;
   for (const pugi::xml_node history : histories_of(document, node).children("lrm_resource")) {

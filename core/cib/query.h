@@ -66,10 +66,6 @@ bool may_hide_resources(const Document& document, const std::string& node = "");
 /// Whether the history of that resource on that node has a failure, however old.
 bool has_failed(const Document& document, const std::string& node, const std::string& resource);
 
-/// Whether a live migration of the resource away from that node has arrived, and nothing was done
-/// there since: what is left to do is the stop at its source.
-bool has_migrated(const Document& document, const std::string& resource, const std::string& source);
-
 /// Resources whose last operation on that node is a stop that failed: they may be active there.
 std::vector<std::string> failed_stops(const Document& document, const std::string& node);
 
