@@ -17,6 +17,16 @@
 namespace mainstay::cib {
 namespace {
 
+/// Empty for other attributes. A failure with on-fail=ignore has a time, but no count.
+std::string_view failed_resource(std::string_view attribute) {
+  for (const std::string_view prefix : {"fail-count-", "last-failure-"}) {
+    if (attribute.starts_with(prefix)) {
+      return attribute.substr(prefix.size(), attribute.find('#') - prefix.size());
+    }
+  }
+  return {};
+}
+
 pugi::xml_node failure_entry_of(const pugi::xml_node& history) {
   return child_with(history, "lrm_rsc_op", "id",
                     std::string(value_of(history, "id")) + "_last_failure_0");
@@ -97,12 +107,24 @@ std::optional<int> monitored_role(const pugi::xml_node& history) {
 
 }  // namespace
 
+std::map<std::string, FailureAttributes> failure_attributes(const Document& document) {
+  std::map<std::string, FailureAttributes> found;
+  for_each_node_state(TreeAccess::of(document), "", [&found](const pugi::xml_node& state) {
+    for (const pugi::xml_node& pair :
+         state.child("transient_attributes").child("instance_attributes")) {
+      if (const std::string_view name = value_of(pair, "name"); !failed_resource(name).empty()) {
+        found[std::string(value_of(state, "uname"))].emplace(name, value_of(pair, "value"));
+      }
+    }
+  });
+  return found;
+}
+
 Failures counted_failures(const Document& document, const std::string& node) {
-  constexpr std::string_view kCount = "fail-count-";
   std::set<std::string, std::less<>> counted;
   for (const auto& [name, value] : transient_attributes(document, node)) {
-    if (name.starts_with(kCount)) {
-      counted.insert(name.substr(kCount.size(), name.find('#') - kCount.size()));
+    if (const std::string_view resource = failed_resource(name); !resource.empty()) {
+      counted.emplace(resource);
     }
   }
   Failures failures;

@@ -15,7 +15,12 @@ namespace mainstay::cib {
 /// By resource: the entry of its last failure, as XML.
 using Failures = std::map<std::string, std::string>;
 
-/// Those of the resources that have a fail count on that node. It includes the kept ones.
+/// The fail counts and the times of the last failures, by their names as transient attributes.
+using FailureAttributes = std::map<std::string, std::string>;
+
+/// By node, for the nodes that have any.
+std::map<std::string, FailureAttributes> failure_attributes(const Document& document);
+/// Those of the resources that have such an attribute on that node. It includes the kept ones.
 Failures counted_failures(const Document& document, const std::string& node);
 /// Marks these resources for a probe. Call it after the history of the node was erased.
 void keep_failures(Document& document, const std::string& node, const Failures& failures);

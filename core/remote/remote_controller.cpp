@@ -28,6 +28,7 @@ std::vector<controller::Effect> RemoteController::handle(const controller::Event
   if (!has_left_) {
     now_ = now;
     std::visit([this](const auto& what) { this->on(what); }, event);
+    report_attributes();
     send_reports();
     leave_if_due();
   }
@@ -48,8 +49,12 @@ bool RemoteController::runs_resources() const {
          std::ranges::any_of(actions_, [](const auto& action) { return action.second == 0; });
 }
 
+bool RemoteController::has_contact(TimePoint now) const {
+  return is_resumed_ && now - last_contact_ <= 2 * link::kHeartbeat;
+}
+
 bool RemoteController::may_feed_watchdog(TimePoint now) const {
-  return (is_resumed_ && now - last_contact_ <= 2 * link::kHeartbeat) || !runs_resources();
+  return has_contact(now) || !runs_resources();
 }
 
 // Sessions
@@ -143,13 +148,18 @@ void RemoteController::end_session(const std::string& reason) {
 }
 
 void RemoteController::take(const link::Resume& message) {
+  if (message.history == history_) {
+    take(link::Acknowledge{message.applied});
+  }
+  for (const link::Adopt& written : message.written) {
+    take(written);
+  }
   if (message.history != history_) {
     begin_history(message.history);
   }
   if (std::exchange(is_released_, false)) {
     attributes_.forget_told();
   }
-  take(link::Acknowledge{message.applied});
   sent_ = acknowledged_;
   is_resumed_ = true;
   last_contact_ = now_.steady;
@@ -163,6 +173,11 @@ void RemoteController::take(const link::Resume& message) {
 void RemoteController::begin_history(std::string history) {
   history_ = std::move(history);
   emit(local_.abandon());
+  for (const Report& report : reports_) {
+    if (!report.attribute.empty() && !attributes_.contains(report.attribute)) {
+      attributes_.set({.name = report.attribute, .value = std::nullopt}, now_.steady);
+    }
+  }
   reports_.clear();
   actions_.clear();
   acknowledged_ = 0;
@@ -227,7 +242,11 @@ void RemoteController::take(const link::Align& message) {
   }
 }
 
+/// A report that the cluster has not applied yet is ordered after that change.
 void RemoteController::take(const link::Adopt& message) {
+  if (std::ranges::count(reports_, message.name, &Report::attribute) > 0) {
+    return;
+  }
   attributes_.adopt(message.name, message.has_value ? std::optional(message.value) : std::nullopt,
                     message.is_private);
   save_attributes(attributes_.public_values());
@@ -284,6 +303,8 @@ void RemoteController::report(controller::Message message, const std::string& ke
   Report& added = reports_.emplace_back();
   if (const auto* result = std::get_if<controller::OperationResult>(&message)) {
     added.resource = result->action.resource;
+  } else if (const auto* update = std::get_if<controller::NodeAttribute>(&message)) {
+    added.attribute = update->name;
   }
   if (const auto action = actions_.find(key); action != actions_.end() && action->second == 0) {
     action->second = acknowledged_ + reports_.size();
@@ -300,13 +321,10 @@ void RemoteController::take(const link::Acknowledge& message) {
   sent_ = std::max(sent_, acknowledged_);
 }
 
-void RemoteController::send_reports() {
-  if (reports_.size() > kMaxReports) {
-    end_session("too many results are waiting for the cluster");
-    begin_history("");
-  }
-  if (!is_resumed_) {
-    return;
+/// An update precedes the result of its action, also without a session.
+void RemoteController::report_attributes() {
+  if (history_.empty() || is_released_) {
+    return;  // The next session begins with all attributes.
   }
   // Only the cluster has the current values. No attribute can have this one.
   const auto unknown = [](const std::string&) { return std::optional<std::string>("\n"); };
@@ -316,6 +334,16 @@ void RemoteController::send_reports() {
   }
   if (const auto next = attributes_.next()) {
     out_.emplace_back(controller::ArmTimer{kAttributeTimer, *next});
+  }
+}
+
+void RemoteController::send_reports() {
+  if (reports_.size() > kMaxReports) {
+    end_session("too many results are waiting for the cluster");
+    begin_history("");
+  }
+  if (!is_resumed_) {
+    return;
   }
   for (; sent_ - acknowledged_ < std::min(reports_.size(), link::kWindow); ++sent_) {
     send(link_, link::Report{sent_ + 1, reports_[sent_ - acknowledged_].envelope});

@@ -34,6 +34,10 @@ class RemoteController {
 
   /// The link on which requests can be relayed; 0 if there is no session.
   std::uint64_t session_link() const { return is_resumed_ ? link_ : 0; }
+  /// Whether the node has a session that is not silent.
+  bool has_contact(TimePoint now) const;
+  /// See LocalOperations::excuse_monitors().
+  void excuse_monitors() { local_.excuse_monitors(); }
   /// Empty until the cluster has connected.
   const std::string& name() const { return name_; }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
@@ -48,8 +52,9 @@ class RemoteController {
  private:
   struct Report {
     std::string envelope;
-    std::string key;       ///< of the action that it completes, if any
-    std::string resource;  ///< of a result
+    std::string key;        ///< of the action that it completes, if any
+    std::string resource;   ///< of a result
+    std::string attribute;  ///< of an update
   };
 
   void on(const controller::LinkFrame& event);
@@ -82,6 +87,7 @@ class RemoteController {
   void end_session(const std::string& reason);
   void begin_history(std::string history);
   void report(controller::Message message, const std::string& key = {});
+  void report_attributes();
   void send_reports();
   void save_attributes(std::map<std::string, std::string> values);
   void leave_if_due();

@@ -64,7 +64,11 @@ void RemoteRole::perform(controller::Effect& effect) {
   }
 }
 
+/// A monitor must not fail because one of its tools waits for the cluster.
 void RemoteRole::after_event() {
+  if (!relay_.is_empty() && !controller_->has_contact(loop_.steady())) {
+    controller_->excuse_monitors();
+  }
   relay_.advance(controller_->session_link(), loop_.steady());
 }
 
@@ -76,21 +80,38 @@ void RemoteRole::on_shutdown() {
   node_.host().manager.notify("STATUS=Waiting for the cluster to stop the resources");
 }
 
-/// A monitor must not fail because the cluster is changing the session.
+void RemoteRole::queue_attribute(std::uint64_t id, const model::AttributeUpdate& update) {
+  node_.handle(controller::AttributeSet{update});
+  node_.host().clients.answer(id,
+                              {.detail = "the value is written when the cluster has connected"});
+}
+
+void RemoteRole::queue_unless_answered(std::uint64_t id, const model::AttributeUpdate& update) {
+  constexpr Duration kAnswerTime{750};  // A cluster node that is running answers within 500 ms.
+  loop_.arm(loop_.steady() + kAnswerTime, while_alive_([this, id, update] {
+              if (relay_.is_repeatable(id)) {
+                relay_.withdraw(id);
+                queue_attribute(id, update);
+              }
+            }));
+}
+
 void RemoteRole::on_request(std::uint64_t id, ipc::Request&& request, const node::Peer& peer) {
   node::Clients& clients = node_.host().clients;
   const auto* set = std::get_if<ipc::ChangeAttribute>(&request);
+  const bool sets_own = set != nullptr && (set->node.empty() || set->node == controller_->name());
   if (const auto* hold = std::get_if<ipc::Hold>(&request)) {
     node_.holds().add(id, *hold, peer);
   } else if (controller_->name().empty()) {
     clients.answer(id, {.error = RequestRelay::not_connected()});
   } else if (std::holds_alternative<ipc::QueryTimes>(request)) {
     clients.answer(id, {.times = controller_->monitor_times()});
-  } else if (set != nullptr && controller_->session_link() == 0 &&
-             (set->node.empty() || set->node == controller_->name())) {
-    node_.handle(controller::AttributeSet{set->update});
-    clients.answer(id, {.detail = "the value is written when the cluster has connected"});
+  } else if (sets_own && controller_->session_link() == 0) {
+    queue_attribute(id, set->update);
   } else {
+    if (sets_own) {
+      queue_unless_answered(id, set->update);
+    }
     relay_.add(id, request, peer.command, loop_.steady());
     after_event();
   }

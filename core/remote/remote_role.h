@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/while_alive.h"
 #include "core/node/links.h"
 #include "core/node/node.h"
 #include "core/remote/remote_controller.h"
@@ -38,6 +39,8 @@ class RemoteRole final : public node::Role {
   void on_shutdown() override;
 
   void beat_links();
+  void queue_attribute(std::uint64_t id, const model::AttributeUpdate& update);
+  void queue_unless_answered(std::uint64_t id, const model::AttributeUpdate& update);
 
   node::Node& node_;
   os::Loop& loop_;
@@ -46,6 +49,7 @@ class RemoteRole final : public node::Role {
   RequestRelay relay_;
   os::Timer next_beat_{loop_};
   std::optional<RemoteController> controller_;  ///< from start() on
+  WhileAlive while_alive_;
 };
 
 }  // namespace mainstay::remote

@@ -8,7 +8,7 @@ namespace mainstay::remote {
 namespace {
 
 /// Whether it does no harm if the cluster receives the request twice.
-bool is_repeatable(const ipc::Request& request) {
+bool may_repeat(const ipc::Request& request) {
   if (const auto* set = std::get_if<ipc::ChangeAttribute>(&request)) {
     return !set->update.value.value_or("").starts_with("value+");
   }
@@ -32,7 +32,7 @@ void RequestRelay::add(std::uint64_t id, const ipc::Request& request, const std:
                                        "Run the command on a cluster node")});
     return;
   }
-  pending_[id] = {std::move(frame), is_repeatable(request), now + kSessionTimeout};
+  pending_[id] = {std::move(frame), may_repeat(request), now + kSessionTimeout};
 }
 
 void RequestRelay::withdraw(std::uint64_t id) {

@@ -34,6 +34,12 @@ class RequestRelay {
   /// Call it after every event, and regularly. `link`: of the session, or 0.
   void advance(std::uint64_t link, TimePoint now);
 
+  bool is_empty() const { return pending_.empty(); }
+  /// Whether that request is unanswered, and the cluster may receive it twice.
+  bool is_repeatable(std::uint64_t id) const {
+    return pending_.contains(id) && pending_.at(id).is_repeatable;
+  }
+
   static Error not_connected();
 
  private:

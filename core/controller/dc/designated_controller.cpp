@@ -3,7 +3,6 @@
 #include "core/controller/dc/designated_controller.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "core/base/format.h"
@@ -16,7 +15,6 @@
 #include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
 #include "core/controller/dc/plan_input.h"
-#include "core/controller/local/local_operations.h"
 #include "core/controller/transition/dispatched.h"
 #include "core/model/node_activity.h"
 #include "core/planner/planner.h"
@@ -36,11 +34,6 @@ std::size_t limit_of(const cib::Document& cib, const std::string& option, std::s
   return value == 0 ? fallback : std::min(value, fallback);
 }
 
-/// A node reports a queue only after some time, so a short delay would cause failures.
-Duration answer_grace(const cib::Document& cib) {
-  return std::max(Duration{60'000}, cib::cluster_duration(cib, "cluster-delay"));
-}
-
 ActionBudget budget_of(const Context& node) {
   const cib::Document& cib = node.cib();
   ActionBudget budget(limit_of(cib, "batch-limit", kBatchLimit),
@@ -55,18 +48,6 @@ ActionBudget budget_of(const Context& node) {
     }
   }
   return budget;
-}
-
-std::set<std::string_view> nodes_with_queues(const Attributes& attributes) {
-  static const std::string turn = model::kTurnAttribute;
-  static const std::string backlog = model::kBacklogAttribute;
-  std::set<std::string_view> names;
-  for (const auto& [name, values] : attributes.private_values()) {
-    if (values.contains(turn) || values.contains(backlog)) {
-      names.insert(name);
-    }
-  }
-  return names;
 }
 
 }  // namespace
@@ -305,11 +286,11 @@ void DesignatedController::lead(const QuorumInfo& quorum_info,
   own.sent_quorum_info.reset();
   watch_lost();
   watch_restarts();
-  watch_dampening();
+  own.dampening.watch(node_);
   if (!own.undelivered.empty()) {
     return;  // their place in the order is not known yet
   }
-  watch_deadlines();
+  own.deadlines.watch(node_);
   take_background_plan(alone);
   review_ended_transitions();
   if (continues_probes()) {
@@ -433,29 +414,6 @@ void DesignatedController::await_probes(const std::string& remote) {
   replan();
   if (term_) {
     term_->unprobed_remotes.insert(remote);
-  }
-}
-
-void DesignatedController::watch_dampening() {
-  std::map<std::string, DampeningTimer>& timers = term_->dampening;
-  std::erase_if(timers, [this](const auto& entry) {
-    return !node_.attributes().dampened().contains(entry.first);
-  });
-  std::optional<TimePoint> next;
-  for (const auto& [name, held] : node_.attributes().dampened()) {
-    DampeningTimer& timer = timers[name];
-    if (timer.serial != held.serial) {
-      timer = {.serial = held.serial, .due = node_.now().steady + held.delay};
-    }
-    if (timer.due && *timer.due <= node_.now().steady) {
-      timer.due.reset();
-      node_.send(WriteDampened{name, held.serial});
-    } else if (timer.due) {
-      next = std::min(next.value_or(*timer.due), *timer.due);
-    }
-  }
-  if (next) {
-    node_.emit(ArmTimer{dampening, *next});
   }
 }
 
@@ -599,58 +557,10 @@ void DesignatedController::recheck_due() {
   }
 }
 
-std::string DesignatedController::reason_for(const std::string& resource) const {
-  const auto found = reasons_.find(resource);
-  return found == reasons_.end() ? "" : found->second;
-}
-
-/// The decisions for a busy set are not carried out.
 void DesignatedController::note_decisions() {
   const Transition* newest = term_->transitions.newest();
-  if (newest == nullptr || std::exchange(term_->logged, true)) {
-    return;
-  }
-  const planner::Plan& plan = newest->plan();
-  const auto is_left_out = [&](const model::Decision& decision) {
-    return !decision.is_about_node() && !plan.ignores_sets && !plan.busy_sets.empty() &&
-           plan.busy_sets.contains(plan.relations->set_of(decision.subject));
-  };
-  std::set<model::Decision> decisions;
-  std::ranges::copy_if(log_.decisions, std::inserter(decisions, decisions.end()), is_left_out);
-  for (const model::Decision& decision : plan.graph.decisions) {
-    if (!is_left_out(decision) && decisions.insert(decision).second &&
-        !log_.decisions.contains(decision)) {
-      node_.note(LogLevel::notice, "planned", "planned",
-                 {{"action", verb_text(decision.verb)},
-                  {"resource", decision.subject},
-                  {"details", details_text(decision)},
-                  {"reason", decision.reason ? model::summary_text(decision.reason)
-                                             : reason_for(decision.subject)},
-                  {"blocked", decision.blocked ? "yes" : "no"}});
-    }
-  }
-  log_.decisions = std::move(decisions);
-  note_warnings(plan);
-}
-
-void DesignatedController::note_warnings(const planner::Plan& plan) {
-  std::vector<std::string> warnings = plan.graph.warnings;
-  // The history of a resource with an action in flight can seem faulty.
-  std::erase_if(warnings, [this](const std::string& warning) {
-    return std::ranges::count(log_.warnings, warning) == 0 &&
-           std::ranges::any_of(node_.in_flight(), [&](const auto& entry) {
-             return changes_state(entry.second.task) &&
-                    warning.find(without_number(entry.second.resource)) != std::string::npos;
-           });
-  });
-  for (const std::string& warning : warnings) {
-    if (std::ranges::count(log_.warnings, warning) == 0) {
-      node_.note(LogLevel::warning, "scheduler_warning", warning);
-    }
-  }
-  log_.warnings = std::move(warnings);
-  for (const std::string& sentence : plan.omitted_waits) {
-    node_.note(LogLevel::info, "wait_omitted", sentence);
+  if (newest != nullptr && !std::exchange(term_->logged, true)) {
+    log_.decisions.note(node_, newest->plan(), reasons_);
   }
 }
 
@@ -705,7 +615,7 @@ void DesignatedController::add_action(const Transition& transition, Transition::
     note_decisions();  // A provisional plan has proved right.
   }
   if (is_withdrawal(action.task) && !reasons_.empty()) {
-    run.reasons[next.key] = printable(reason_for(action.resource + " " + action.node));
+    run.reasons[next.key] = printable(reason_in(reasons_, action.resource + " " + action.node));
   }
   run.actions.push_back(as_dispatched(action, std::move(next.key), node_.replica().level()));
   if (is_withdrawal(action.task) && node_.supports(Feature::announced_stops)) {
@@ -828,52 +738,9 @@ void DesignatedController::watch_lost() {
   }
 }
 
-/// An action that may be waiting in its node's queue has no deadline until it can run. A stop would
-/// otherwise fail, and its node be fenced, because of another slow action or a `debug-start`.
-void DesignatedController::watch_deadlines() {
-  std::map<std::string, TimePoint>& deadlines = term_->deadlines;
-  const auto delayed = nodes_with_queues(node_.attributes());
-  std::optional<Duration> grace;
-  // Both are in the order of their keys, and this follows every message: one walk, no search.
-  auto known = deadlines.begin();
-  for (const auto& [key, action] : node_.in_flight()) {
-    if (delayed.contains(action.node)) {
-      continue;
-    }
-    int order = 1;
-    while (known != deadlines.end() && (order = known->first.compare(key)) < 0) {
-      known = deadlines.erase(known);
-    }
-    if (order == 0) {
-      ++known;
-      continue;
-    }
-    grace = grace ? *grace : answer_grace(node_.cib());
-    deadlines.emplace_hint(known, key,
-                           node_.now().steady + start_delay(action) + action.timeout + *grace);
-  }
-  deadlines.erase(known, deadlines.end());
-  if (grace) {  // There is a new deadline.
-    const auto first =
-        std::min_element(deadlines.begin(), deadlines.end(),
-                         [](const auto& a, const auto& b) { return a.second < b.second; });
-    node_.emit(ArmTimer{deadline, first->second});
-  }
-}
-
 void DesignatedController::give_up_overdue() {
-  if (!term_) {
-    return;
-  }
-  constexpr Duration kRepetition{60'000};
-  for (auto& [key, due] : term_->deadlines) {
-    if (due <= node_.now().steady) {
-      due = node_.now().steady + kRepetition;
-      node_.send(OperationLost{key});
-    }
-  }
-  if (!term_->deadlines.empty()) {
-    node_.arm(deadline, kRepetition);
+  if (term_) {
+    term_->deadlines.give_up_overdue(node_);
   }
 }
 

@@ -13,8 +13,11 @@
 
 #include "core/base/time.h"
 #include "core/controller/context/context.h"
+#include "core/controller/dc/action_deadlines.h"
 #include "core/controller/dc/announcements.h"
 #include "core/controller/dc/background_plan.h"
+#include "core/controller/dc/dampening_timers.h"
+#include "core/controller/dc/decision_log.h"
 #include "core/controller/dc/pace.h"
 #include "core/controller/dc/setback_review.h"
 #include "core/controller/fencing/fencing_coordinator.h"
@@ -90,10 +93,6 @@ class DesignatedController {
   void check(Invariants& invariants) const;
 
  private:
-  struct DampeningTimer {
-    std::uint64_t serial = 0;
-    std::optional<TimePoint> due;  ///< none: the write is ordered
-  };
   struct PendingPlan {
     BackgroundPlan plan;
     TimePoint began;
@@ -124,7 +123,7 @@ class DesignatedController {
     std::optional<scheduler::UsedAttributes> used_attributes;  ///< a cache
     bool logged = false;                                       ///< its decisions
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
-    std::map<std::string, TimePoint> deadlines;
+    ActionDeadlines deadlines;
     std::optional<QuorumInfo> sent_quorum_info;
     std::optional<PlanReport> sent_report;
     cib::Change tried_names;                      ///< the last correction of the list of nodes
@@ -135,7 +134,7 @@ class DesignatedController {
     /// By remote node: the round in which it last had no connection for an action.
     std::map<std::string, std::uint64_t> dropped_in;
     Announcements announcements;
-    std::map<std::string, DampeningTimer> dampening;
+    DampeningTimers dampening;
     SetbackReview setbacks;
   };
   /// Outlives a term, so that no number is reused, nothing is logged twice and no timeout restarts.
@@ -143,8 +142,7 @@ class DesignatedController {
     Pace pace;
     std::uint64_t plans = 0;
     std::uint64_t background_plans = 0;
-    std::set<model::Decision> decisions;
-    std::vector<std::string> warnings;
+    DecisionLog decisions;
     std::string error;
     bool hurry = false;
     std::map<std::uint32_t, TimePoint> lost_since;  ///< hosts whose mainstayd is gone
@@ -167,12 +165,8 @@ class DesignatedController {
   void report_if_slow(const std::vector<std::string>& silent_hosts);
   void watch_lost();
   void watch_restarts();
-  void watch_deadlines();
-  void watch_dampening();
   void report(const std::vector<std::string>& silent_hosts);
   void note_decisions();
-  void note_warnings(const planner::Plan& plan);
-  std::string reason_for(const std::string& resource) const;
   void arm_recheck(std::optional<WallTime> due);
 
   Context& node_;

@@ -166,6 +166,9 @@ void Join::drop_silent(const MemberSilent& silent) {
   if (silent.node != node_.self().id) {
     remove_members({silent.node});
     parts_.dc.replan();
+    if (round() != nullptr) {
+      begin_round(ballot_ + 1);  // The offers describe a cluster with that member.
+    }
     return;
   }
   const model::View view = node_.view();
@@ -422,15 +425,19 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
     lose_round(result, unsynced_nodes);
     return;
   }
+  Result<Predecessor::Resumed> state = result.resumes ? parts_.predecessor.take_state() : Error{};
+  if (result.resumes && !state) {
+    begin_round(ballot_ + 1);  // The next offer is without that state.
+    return;
+  }
   const auto joiner = result.joiners.find(node_.self().id);
   if (joiner != result.joiners.end()) {
     reset_joiner(joiner->second);
   }
   std::vector<DispatchedAction> owed;
-  if (result.resumes) {
-    Predecessor::Resumed state = parts_.predecessor.take_state();
-    parts_.replica = std::move(state.replica);
-    owed = std::move(state.owed);
+  if (state) {
+    parts_.replica = std::move(state->replica);
+    owed = std::move(state->owed);
     for (const auto& [id, member] : node_.nodes().members()) {
       std::ranges::move(unconfirmed_notifications(node_.in_flight(), member.name),
                         std::back_inserter(owed));

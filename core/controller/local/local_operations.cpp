@@ -249,11 +249,20 @@ std::optional<OperationResult> LocalOperations::result_to_report(
   // because it would be counted twice.
   const bool watch_changed =
       std::exchange(entry.watched, outcome.watched) != outcome.watched && !entry.failed;
+  const bool is_excused = std::exchange(entry.excused, false);
   if (entry.reported && entry.rc == outcome.exit_code && entry.status == outcome.status &&
       entry.failure_kind == outcome.failure_kind && !watch_changed) {
     entry.timeouts = 0;
     early_failures_.note_running(entry.action.resource(), now);
     remark(outcome, entry, effects);
+    return std::nullopt;
+  }
+  if (entry.reported && is_excused) {
+    effects.emplace_back(
+        Log{LogLevel::notice,
+            "monitor_result_ignored",
+            "ignoring the result of a monitor that may have waited for the cluster",
+            {{"resource", std::string(entry.action.resource())}}});
     return std::nullopt;
   }
   if (entry.reported && (awaits_stop(entry, now, effects) || tolerated(outcome, entry, effects))) {
@@ -277,6 +286,14 @@ void LocalOperations::report_again(const std::function<bool(const std::string&)>
     Recurring& entry = recurring_.at(each->second);
     if (entry.failed && is_forgotten(std::string(entry.action.resource()))) {
       entry.reported = entry.failed = false;
+    }
+  }
+}
+
+void LocalOperations::excuse_monitors() {
+  for (const auto& [call, running] : running_) {
+    if (const auto found = recurring_.find(running.timer); found != recurring_.end()) {
+      found->second.excused = true;
     }
   }
 }

@@ -68,6 +68,10 @@ class LocalOperations {
   void report_again(const std::function<bool(const std::string& resource)>& is_forgotten,
                     std::string_view prefix = {});
 
+  /// The monitors that are running may be waiting for the cluster. If their results differ from the
+  /// last ones, those runs do not count.
+  void excuse_monitors();
+
   /// Ends one recurring operation; false if there is none.
   bool cancel(const std::string& resource, const std::string& operation, Duration interval,
               std::vector<Effect>& effects);
@@ -118,6 +122,7 @@ class LocalOperations {
     bool failed = false;   ///< in its last report
     bool watched = false;  ///< in its last run
     bool hinted = false;   ///< a hint came while it ran
+    bool excused = false;  ///< its present run
   };
   struct Running {
     /// Null: a repetition, which nobody waits for.

@@ -258,7 +258,14 @@ void RemoteSessions::claimed(const RemoteConnected& claim, bool is_accepted) {
           .since = node_.now().steady};
   serves_watchdogs_ =
       serves_watchdogs_ || node_.attributes().value(claim.node, fencing::kWatchdogAttribute);
-  send(claim.node, link::Resume{remote->history, remote->applied});
+  link::Resume resume{remote->history, remote->applied};
+  for (const auto& [name, foreign] : node_.attributes().foreign_values(claim.node)) {
+    if (foreign.is_current) {
+      resume.written.push_back(
+          {name, foreign.value.has_value(), foreign.value.value_or(""), foreign.is_private});
+    }
+  }
+  send(claim.node, resume);
   align(claim.node);
   for (const auto& [key, action] : node_.in_flight()) {
     if (action.node == claim.node) {

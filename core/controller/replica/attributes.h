@@ -22,8 +22,8 @@ struct DampenedAttribute {
   std::map<std::string, std::optional<std::string>> values;  ///< by node; none: to be deleted
 };
 
-/// The last value that a client on another cluster node has given an attribute of a cluster node.
-/// That node may have missed it, and must not replace it with its older value when it joins again.
+/// The last value that a client of another daemon has given an attribute of a node. That node may
+/// have missed it, and must not replace it with its older value when it joins or connects again.
 struct ForeignValue {
   std::optional<std::string> value{};
   bool is_private = false;

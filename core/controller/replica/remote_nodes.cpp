@@ -2,6 +2,7 @@
 #include "core/controller/replica/remote_nodes.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/base/format.h"
 #include "core/cib/node_state.h"
@@ -56,6 +57,19 @@ std::map<std::string, std::string> RemoteNodes::idle() const {
     }
   }
   return names;
+}
+
+RemoteFailures RemoteNodes::failures() const {
+  RemoteFailures found = inherited_;
+  if (all_.empty()) {
+    return found;
+  }
+  for (auto& [name, counts] : cib::failure_attributes(cib_.document())) {
+    if (const RemoteNode* node = find(name); node != nullptr && !node->life.empty()) {
+      found[name] = {node->boot, std::move(counts), cib::counted_failures(cib_.document(), name)};
+    }
+  }
+  return found;
 }
 
 bool RemoteNodes::is_unmanaged(const std::string& name) const {
@@ -165,7 +179,7 @@ Connection RemoteNodes::apply(const RemoteConnected& connected, const std::strin
   return is_reset ? Connection::reset : Connection::continued;
 }
 
-/// The attributes survive a restart of the daemon, as on a cluster node.
+/// The attributes and failures survive a restart of the daemon, as on a cluster node.
 void RemoteNodes::renew_history(const std::string& name, const Welcome& welcome) {
   const RemoteNode& node = all_.at(name);
   std::map<std::string, std::string> attributes;
@@ -173,9 +187,13 @@ void RemoteNodes::renew_history(const std::string& name, const Welcome& welcome)
     attributes = cib::transient_attributes(cib_.document(), name);
     attributes.erase("shutdown");
   } else {
-    parts_.attributes.forget(name);
+    forget_attributes(name);
   }
-  if (!node.life.empty() && node.boot == welcome.boot && !node.was_fenced) {
+  const auto inherited = inherited_.extract(name);
+  if (inherited && inherited.mapped().boot == welcome.boot) {
+    attributes.merge(inherited.mapped().counts);
+    parts_.evidence.continue_history(name, welcome.started, &inherited.mapped().entries);
+  } else if (!node.life.empty() && node.boot == welcome.boot && !node.was_fenced) {
     parts_.evidence.continue_history(name, welcome.started);
   } else {
     parts_.evidence.renew_history(name, welcome.started);
@@ -183,6 +201,11 @@ void RemoteNodes::renew_history(const std::string& name, const Welcome& welcome)
   for (const auto& [attribute, value] : attributes) {
     cib::set_transient_attribute(cib_.document(), name, attribute, value);
   }
+}
+
+void RemoteNodes::forget_attributes(const std::string& name) {
+  parts_.attributes.forget(name);
+  parts_.attributes.renew_foreign_values(name, false);
 }
 
 bool RemoteNodes::apply(const RemoteUnreachable& unreachable, const std::string& from) {
@@ -261,7 +284,8 @@ void RemoteNodes::take_as_down(const std::string& name, bool was_fenced) {
 /// The node runs nothing.
 void RemoteNodes::clear(const std::string& name) {
   drop_actions(name);
-  parts_.attributes.forget(name);
+  forget_attributes(name);
+  inherited_.erase(name);
   parts_.evidence.forget_history(name);
   connections_.end(name, all_.at(name));
   RemoteNode& node = all_.at(name);
@@ -387,9 +411,15 @@ void RemoteNodes::learn_of_idle(const std::map<std::string, std::string>& nodes)
   }
 }
 
+void RemoteNodes::learn_of_failures(const RemoteFailures& failures) {
+  std::ranges::copy_if(failures, std::inserter(inherited_, inherited_.end()),
+                       [this](const auto& entry) { return is_remote(entry.first); });
+}
+
 void RemoteNodes::forget(const std::string& name) {
   changed_.insert(name);
-  parts_.attributes.forget(name);
+  forget_attributes(name);
+  inherited_.erase(name);
   cib::remove_node_state(cib_.document(), name);
   guests_.erase(all_.at(name).container);
   all_.erase(name);
@@ -402,6 +432,7 @@ void RemoteNodes::forget_all() {
     cib::forget_resource(cib_.document(), "", name);
     forget(name);
   }
+  inherited_.clear();
   connections_.reset();
 }
 
@@ -562,6 +593,12 @@ void RemoteNodes::hand_over_connections(const std::string& from) {
   for (const std::string& name : moved) {
     connections_.record_start(all_.at(name));
     changed_.insert(name);
+  }
+}
+
+void RemoteNodes::prepare_level(int level) {
+  if (cib_.loses(Feature::resumed_state, level)) {
+    inherited_.clear();
   }
 }
 

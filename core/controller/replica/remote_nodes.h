@@ -41,6 +41,7 @@ class RemoteNodes {
   bool is_guest(const std::string& name) const;
   /// Those that have no connection and run nothing, each with the boot that was fenced, if any.
   std::map<std::string, std::string> idle() const;
+  RemoteFailures failures() const;
   /// Whether the cluster leaves the node alone: by maintenance mode, or an unmanaged connection.
   bool is_unmanaged(const std::string& name) const;
   /// Whether one of all() is not fenced when its connection is lost.
@@ -75,6 +76,8 @@ class RemoteNodes {
   void end_guests(const std::string& host);
   /// Adds those that are not in all() yet. See idle().
   void learn_of_idle(const std::map<std::string, std::string>& nodes);
+  /// They return when their node connects, unless it has rebooted or was fenced.
+  void learn_of_failures(const RemoteFailures& failures);
   void forget_all();
 
   // The CIB
@@ -87,6 +90,7 @@ class RemoteNodes {
   void mark_changed(const std::string& name) { changed_.insert(name); }
   std::set<std::string> take_changed() { return std::exchange(changed_, {}); }
 
+  void prepare_level(int level);
   void code(Codec& codec);
   void check(Invariants& invariants) const;
 
@@ -97,6 +101,7 @@ class RemoteNodes {
   bool continues_history(const RemoteNode& node, const Welcome& welcome) const;
   bool drop_actions(const std::string& name);
   void renew_history(const std::string& name, const Welcome& welcome);
+  void forget_attributes(const std::string& name);
   void clear(const std::string& name);
   void start_connection(const DispatchedAction& action, WallTime sent);
   void note_arrival(const DispatchedAction& action);
@@ -113,6 +118,7 @@ class RemoteNodes {
   Connections connections_;
   std::map<std::string, RemoteNode> all_;
   std::map<std::string, std::string> guests_;  ///< by container
+  RemoteFailures inherited_;                   ///< see learn_of_failures()
   cib::RemoteDefinitions definitions_;         ///< derived from the CIB
   std::set<std::string> changed_;              ///< not replicated
 };

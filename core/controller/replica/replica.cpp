@@ -6,6 +6,7 @@
 #include "core/cib/node_names.h"
 #include "core/cib/node_state.h"
 #include "core/cib/query.h"
+#include "core/cib/shutdown_locks.h"
 #include "core/cib/unfencing.h"
 #include "core/model/operation_codes.h"
 
@@ -140,6 +141,7 @@ void Replica::change_level(int level) {
   parts_->evidence.prepare_level(level);
   parts_->fencings.prepare_level(level);
   parts_->attributes.prepare_level(level);
+  parts_->remotes.prepare_level(level);
   parts_->nodes.prepare_level(level);
   parts_->cib.set_level(level);
 }
@@ -214,6 +216,10 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
       for (const fencing::Fencing& reboot : restart.power_ons) {
         parts_->fencings.add_power_on(reboot);
       }
+    }
+    if (is_new_cluster && supports(Feature::resumed_state)) {
+      parts_->remotes.learn_of_failures(restart.remote_failures);
+      cib::restore_shutdown_locks(parts_->cib.document(), restart.shutdown_locks);
     }
   }
   parts_->remotes.restore_connections();

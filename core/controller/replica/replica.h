@@ -90,8 +90,7 @@ class Replica {
   bool apply(const NodeAttribute& update);
   /// Call it after a client's update from the member `writer` was applied.
   void note_writer(const NodeAttribute& update, const std::string& writer, WallTime sent) {
-    parts_->attributes.note_writer(
-        update, writer != update.node && !remotes().is_remote(update.node), sent);
+    parts_->attributes.note_writer(update, writer != update.node, sent);
   }
   /// See Attributes::renew_foreign_values().
   void renew_foreign_values(const std::string& node, bool has_survived) {

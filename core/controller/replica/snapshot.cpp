@@ -197,6 +197,9 @@ void RemoteNodes::code(Codec& codec) {
     const auto [calls, time] = connections_.state();
     codec.member("remotes").list(all_, guests_, calls, time);
   }
+  if (cib_.supports(Feature::resumed_state)) {
+    codec.optional("remote_failures", inherited_);
+  }
 }
 
 void fields(Codec& codec, Replica::Parts& parts) {

@@ -15,27 +15,33 @@ void Predecessor::take_over(RestartRecord record, WallTime saved) {
   record.migrations.clear();
   idle_remotes_ = std::exchange(record.shared_idle_remotes, {});
   idle_remotes_ring_ = record.ring;
-  read_state(record);
+  state_ = std::exchange(record.state, {});
+  // The stored configuration may have been replaced while no daemon ran.
+  if (!supports(level_, Feature::resumed_state) ||
+      state_.configuration != node_.replica().configurations().digest()) {
+    record.resumable.reset();
+  }
   record_ = std::move(record);
   saved_ = saved;
 }
 
-/// The stored configuration may have been replaced while no daemon ran.
-void Predecessor::read_state(RestartRecord& record) {
-  Result<Replica> replica = Replica::decode(std::exchange(record.snapshot, {}));
-  auto owed = decode_cbor<std::vector<DispatchedAction>>(std::exchange(record.owed, {}));
-  state_written_ = TimePoint(std::exchange(record.written_at, {}));
-  state_.reset();
-  if (record.resumable && replica && owed && supports(level_, Feature::resumed_state) &&
-      replica->configurations().digest() == node_.replica().configurations().digest()) {
-    state_ = Resumed{std::move(*replica), std::move(*owed)};
+Result<Predecessor::Resumed> Predecessor::take_state() {
+  if (record_) {
+    record_->resumable.reset();
   }
+  const SavedState state = std::exchange(state_, {});
+  Result<Replica> replica = Replica::decode(state.snapshot);
+  auto owed = decode_cbor<std::vector<DispatchedAction>>(state.owed);
+  if (!replica || !owed) {
+    return replica ? owed.error() : replica.error();
+  }
+  return Resumed{std::move(*replica), std::move(*owed)};
 }
 
 /// A daemon that starts on another host waits this long for this one before it acts.
 bool Predecessor::is_state_recent() const {
   return node_.view().hosts.size() == 1 ||
-         node_.now().steady < state_written_ + lost_daemon_timeout(node_.cib());
+         node_.now().steady < TimePoint(state_.written_at) + lost_daemon_timeout(node_.cib());
 }
 
 IdleRemotes Predecessor::idle_remotes_to_offer() const {
@@ -50,10 +56,12 @@ std::optional<RestartRecord> Predecessor::record_to_offer() const {
     return RestartRecord{.attributes = record_->attributes,
                          .fenced = record_->fenced,
                          .session = record_->session,
-                         .failures = record_->failures};
+                         .failures = record_->failures,
+                         .remote_failures = record_->remote_failures,
+                         .shutdown_locks = record_->shutdown_locks};
   }
   RestartRecord record = *record_;
-  if (!state_ || !is_state_recent()) {
+  if (!is_state_recent()) {
     record.resumable.reset();
   }
   return record;
@@ -116,7 +124,7 @@ void Predecessor::adopt_attributes(const Levels& levels) {
 void Predecessor::complete(const Levels& levels) {
   adopt_attributes(levels);
   record_.reset();
-  state_.reset();
+  state_ = {};
   started_.clear();
 }
 

@@ -33,12 +33,13 @@ class Predecessor {
   std::optional<RestartRecord> record_to_offer() const;
   IdleRemotes idle_remotes_to_offer() const;
 
-  /// The cluster continues from the predecessor's state. record_to_offer() must be resumable.
+  /// The cluster continues from the predecessor's state. record_to_offer() must be resumable, and
+  /// no longer is afterwards. Errors: invalid_input.
   struct Resumed {
     Replica replica;
     std::vector<DispatchedAction> owed;
   };
-  Resumed take_state() { return *std::exchange(state_, std::nullopt); }
+  Result<Resumed> take_state();
 
   /// The members of the last round, each with its level.
   using Levels = std::map<std::uint32_t, int>;
@@ -52,7 +53,6 @@ class Predecessor {
   void discard_idle_remotes() { idle_remotes_ = {}; }
 
  private:
-  void read_state(RestartRecord& record);
   bool is_state_recent() const;
   std::map<std::string, std::string> attributes_to_restore(const Levels& levels) const;
   void adopt_attributes(const Levels& levels);
@@ -62,8 +62,7 @@ class Predecessor {
   int level_;
   std::optional<RestartRecord> record_;
   WallTime saved_{};
-  std::optional<Resumed> state_;
-  TimePoint state_written_{};
+  SavedState state_;  ///< It is large, and usually a running member has a newer one.
   std::vector<std::string> started_;
   IdleRemotes idle_remotes_;
   std::uint64_t idle_remotes_ring_ = 0;

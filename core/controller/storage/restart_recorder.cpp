@@ -6,6 +6,7 @@
 
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
+#include "core/cib/shutdown_locks.h"
 #include "core/cib/tickets.h"
 #include "core/controller/wire/codec.h"
 
@@ -47,8 +48,11 @@ void RestartRecorder::hand_over(const std::vector<DispatchedAction>& owed) {
     return;
   }
   RestartRecord record = *(saved_ = current());
-  record.snapshot = node_.replica().encode();
-  if (record.snapshot.size() > kMaxSnapshot) {
+  record.state = {.snapshot = node_.replica().encode(),
+                  .configuration = node_.replica().configurations().digest(),
+                  .owed = encode_cbor(owed),
+                  .written_at = node_.now().steady.time_since_epoch()};
+  if (record.state.snapshot.size() > kMaxSnapshot) {
     saved_.reset();
     return;
   }
@@ -63,8 +67,6 @@ void RestartRecorder::hand_over(const std::vector<DispatchedAction>& owed) {
       resumable.members.insert(id);
     }
   }
-  record.owed = encode_cbor(owed);
-  record.written_at = node_.now().steady.time_since_epoch();
   node_.emit(SaveRestartRecord{encode(record)});
 }
 
@@ -96,6 +98,8 @@ RestartRecord RestartRecorder::current() const {
     record.node = node_.self();
     record.session = node_.session();
     record.failures = cib::counted_failures(node_.cib(), node_.self().name);
+    record.remote_failures = node_.remotes().failures();
+    record.shutdown_locks = cib::shutdown_locks_text(node_.cib());
   }
   return record;
 }

@@ -25,6 +25,7 @@ void fields(Codec& codec, fencing::PastFencing& past);
 void fields(Codec& codec, LinkFault& fault);
 void fields(Codec& codec, Welcome& welcome);
 void fields(Codec& codec, IdleRemotes& idle);
+void fields(Codec& codec, FailuresOfRemote& failures);
 void fields(Codec& codec, Migration& migration);
 
 template <class Value>

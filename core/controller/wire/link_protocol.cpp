@@ -14,9 +14,17 @@ static void fields(Codec& codec, Open& open) {
   codec("is_knock", open.is_knock);
 }
 
+static void fields(Codec& codec, Adopt& adopt) {
+  codec("name", adopt.name);
+  codec("has_value", adopt.has_value);
+  codec("value", adopt.value);
+  codec("is_private", adopt.is_private);
+}
+
 static void fields(Codec& codec, Resume& resume) {
   codec("history", resume.history);
   codec("applied", resume.applied);
+  codec.optional("written", resume.written, !resume.written.empty());
 }
 
 static void fields(Codec& codec, Run& run) {
@@ -31,13 +39,6 @@ static void fields(Codec& codec, Align& align) {
   codec("recurring", align.recurring);
   codec("failed", align.failed);
   codec("is_in_maintenance", align.is_in_maintenance);
-}
-
-static void fields(Codec& codec, Adopt& adopt) {
-  codec("name", adopt.name);
-  codec("has_value", adopt.has_value);
-  codec("value", adopt.value);
-  codec("is_private", adopt.is_private);
 }
 
 static void fields(Codec& codec, Hint& hint) {

@@ -34,10 +34,18 @@ struct Open {
   int level = kLevel;
   bool is_knock = false;  ///< only checks whether the node is up
 };
+/// A client has changed an attribute of the node.
+struct Adopt {
+  std::string name{};
+  bool has_value = false;
+  std::string value{};
+  bool is_private = false;
+};
 /// The cluster has accepted the session. With another `history`, it has forgotten all reports.
 struct Resume {
   std::string history{};
   std::uint64_t applied = 0;
+  std::vector<Adopt> written{};  ///< The node may have missed these. See ForeignValue.
 };
 /// An action whose key is in Welcome::actions is not run again.
 struct Run {
@@ -51,13 +59,6 @@ struct Align {
   std::vector<std::string> recurring{};
   std::vector<std::string> failed{};
   bool is_in_maintenance = false;
-};
-/// A client has changed an attribute of the node.
-struct Adopt {
-  std::string name{};
-  bool has_value = false;
-  std::string value{};
-  bool is_private = false;
 };
 /// The resource may have changed.
 struct Hint {

@@ -5,6 +5,15 @@
 
 namespace mainstay::controller {
 
+void fields(Codec& codec, FailuresOfRemote& failures) {
+  const auto text_by_name = [](Codec row, auto& name, auto& text) {
+    row.list(Bytes{name}, Bytes{text});
+  };
+  codec("boot", failures.boot);
+  codec.member("counts").rows(failures.counts, text_by_name);
+  codec.member("entries").rows(failures.entries, text_by_name);
+}
+
 static void fields(Codec& codec, Resumable& resumable) {
   codec("position", resumable.position);
   codec("knows_all", resumable.knows_all);
@@ -12,6 +21,13 @@ static void fields(Codec& codec, Resumable& resumable) {
   codec.member("sessions").rows(resumable.sessions, [](Codec row, auto& id, auto& session) {
     row.list(id, session);
   });
+}
+
+static void fields(Codec& codec, SavedState& state) {
+  codec("snapshot", Bytes{state.snapshot});
+  codec("configuration", Bytes{state.configuration});
+  codec("owed", Bytes{state.owed});
+  codec("written_at", state.written_at);
 }
 
 static void fields(Codec& codec, RestartRecord& record) {
@@ -34,10 +50,10 @@ static void fields(Codec& codec, RestartRecord& record) {
       row.list(resource, Bytes{text});
     });
   }
+  codec.optional("remote_failures", record.remote_failures);
+  codec.optional("shutdown_locks", Bytes{record.shutdown_locks}, !record.shutdown_locks.empty());
   codec.optional("resumable", record.resumable);
-  codec.optional("snapshot", Bytes{record.snapshot}, !record.snapshot.empty());
-  codec.optional("owed", Bytes{record.owed}, !record.owed.empty());
-  codec.optional("written_at", record.written_at);
+  codec.optional("state", record.state, !record.state.snapshot.empty());
 }
 
 std::string encode(const RestartRecord& record) {

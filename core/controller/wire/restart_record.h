@@ -28,6 +28,15 @@ struct IdleRemotes {
   bool operator==(const IdleRemotes&) const = default;
 };
 
+/// A remote node does not record its own failures.
+struct FailuresOfRemote {
+  std::string boot{};
+  cib::FailureAttributes counts{};
+  cib::Failures entries{};
+  bool operator==(const FailuresOfRemote&) const = default;
+};
+using RemoteFailures = std::map<std::string, FailuresOfRemote>;  ///< by node
+
 /// What a join round must know of the snapshot that a daemon has left when it handed over.
 struct Resumable {
   std::uint64_t position = 0;  ///< see Replica::position()
@@ -35,6 +44,14 @@ struct Resumable {
   std::set<std::uint32_t> members{};
   std::map<std::uint32_t, std::string> sessions{};  ///< of the members and the lost daemons
   bool operator==(const Resumable&) const = default;
+};
+
+struct SavedState {
+  std::string snapshot{};
+  std::string configuration{};  ///< the digest of that in the snapshot
+  std::string owed{};           ///< an encoded list, see OwedNotifications
+  Duration written_at{0};       ///< by the steady clock
+  bool operator==(const SavedState&) const = default;
 };
 
 struct RestartRecord {
@@ -55,12 +72,12 @@ struct RestartRecord {
   // Feature::resumed_state
   model::Node node{};  ///< the one that has written this
   std::string session{};
-  cib::Failures failures{};  ///< of this node; valid in any ring
+  /// These three forbid starts, so they are valid in any ring.
+  cib::Failures failures{};  ///< of this node
+  RemoteFailures remote_failures{};
+  std::string shutdown_locks{};  ///< see cib::shutdown_locks_text()
   std::optional<Resumable> resumable{};
-  /// The rest belongs to `resumable`, and is never sent.
-  std::string snapshot{};
-  std::string owed{};      ///< an encoded list, see OwedNotifications
-  Duration written_at{0};  ///< by the steady clock
+  SavedState state{};  ///< It belongs to `resumable`, and is never sent.
   bool operator==(const RestartRecord&) const = default;
 };
 

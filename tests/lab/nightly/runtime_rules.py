@@ -4,14 +4,9 @@
 import pytest
 
 from harness.gated_cluster import GATED, LOG, GatedCluster
-from harness.remote_cluster import TOOLS
+from harness.remote_cluster import DEBS, FAR, TOOLS
 
 FREEZER = "/sys/fs/cgroup/system.slice/mainstayd.service/cgroup.freeze"
-
-
-@pytest.fixture
-def host_names(node_count):
-    return [f"node{number + 1}" for number in range(node_count)]
 
 
 @pytest.fixture
@@ -83,6 +78,31 @@ def test_attribute_write_returns_without_membership(lab, cluster):
     cluster.type("node1", f"timeout 10 {TOOLS}/crm_attribute -l reboot -n lag -G -q", expect="^[0-3]$")
     lab.hosts["node2"].plug_cables()
     cluster.type_until("node2", f"{TOOLS}/crm_attribute -N node1 -l reboot -n lag -G -q", expect="^3$")
+
+
+@pytest.mark.hosts("node1", "node2", FAR, debs=DEBS)
+def test_remote_monitor_outlasts_a_silent_cluster(lab, cluster):
+    cluster.add_remote()
+    cluster.configure(f"resource create Db {GATED} op monitor interval=1s timeout=5s", f"constraint location Db prefers {FAR}")
+    cluster.cli("cluster config update totem token=60000")
+    cluster.type_until("node1", "corosync-cmapctl -g runtime.config.totem.token", expect="60000")
+    cluster.type(FAR, "echo 'crm_attribute -l reboot -n lag -G -d 0' >/run/gated/monitor")
+    holder = lab.hosts[cluster.node_of(FAR)]
+    holder.pull_cables()
+    cluster.type(FAR, f"for n in 1 2 3; do timeout 10 {TOOLS}/crm_attribute -l reboot -n lag -v $n || exit; done")
+    cluster.type_until(FAR, "journalctl -u mainstay-remoted", expect="may have waited for the cluster")
+    holder.plug_cables()
+    cluster.type_until("node2", f"{TOOLS}/crm_attribute -N {FAR} -l reboot -n lag -G -q", expect="^3$")
+    cluster.shows(f"Db.*Started {FAR}", reject="Failed")
+    assert cluster.events() == []
+
+
+def test_systemd_kills_a_traced_daemon(lab, cluster):
+    """The tracer stops the daemon, and waits until it has ended."""
+    pid = lab.hosts["node2"].run("systemctl show -P MainPID mainstayd").out.strip()
+    trace = f"import ctypes, os; ctypes.CDLL(None).ptrace(16, {pid}, 0, 0); os.waitpid({pid}, 0); print(os.waitpid({pid}, 0)[1])"
+    assert lab.hosts["node2"].run(f"/usr/bin/python3 -c '{trace}'", timeout=60).out.strip() == "9"
+    cluster.shows(r"\* Online: \[ node1 node2 \]", "Health: OK")
 
 
 @pytest.mark.parametrize("node_count", [2, 3])

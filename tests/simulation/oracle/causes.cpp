@@ -107,12 +107,7 @@ void Causes::on_membership_change() {
 
 /// The manual states these conditions for a restart that leaves the resources running.
 bool Causes::is_restart_seamless() const {
-  const bool shifts_balance =
-      (!world_.remotes.empty() && world_.so_far.sets("placement-strategy=")) ||
-      (world_.remotes.size() > 1 && world_.so_far.sets("--all") && world_.so_far.sets("disable")) ||
-      (world_.plans.last() != nullptr && world_.plans.last()->has_blocked);
-  return (!shifts_balance || world_.scenario.has("stickiness")) &&
-         !world_.so_far.sets("lost-daemon-timeout=0s") &&
+  return !world_.so_far.sets("lost-daemon-timeout=0s") &&
          !world_.so_far.sets("lost-daemon-timeout=5s") &&
          all_support(world_, controller::Feature::seamless_restart);
 }

@@ -64,10 +64,7 @@ void LastingFailures::on_action(const Node& node, const model::ActionRequest& re
 
 void LastingFailures::on_failure(const model::ResourceEvent& result) {
   // The connection to a guest has no agent, and its failed start bans it like any other resource.
-  // A remote node's return clears that failure only if a member remembers the start.
-  const NodeId remote = node_id(result.resource);
-  const bool stays_banned = !container_of(remote).empty() ||
-                            (remote >= kFirstRemoteNode && world_.scenario.sets("--all"));
+  const bool stays_banned = !container_of(node_id(result.resource)).empty();
   if (result.task == "start" && stays_banned && !world_.scenario.has("failure-timeout")) {
     add_lasting(result.resource, world_.loop.now());
   }

@@ -67,13 +67,6 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
     return remote.switched_off.contains(kBrokenHardware) &&
            !world.links.was_ever_connected(remote.id) && world.administrator.restricts_resources();
   });
-  // The same holds after all daemons have restarted, and if a failure blocks the recovery.
-  const bool is_remote_forgotten =
-      world.scenario.sets("--all") &&
-      (world.administrator.restricts_resources() || world.scenario.sets("on-fail=block")) &&
-      std::ranges::any_of(world.remotes, [](const auto& entry) {
-        return entry.second.is_up() && !entry.second.daemon;
-      });
   // A fencing that fails at its second device leaves its target online without a path to the
   // data.
   const std::size_t paths = fabric_devices(world.scenario).size();
@@ -99,13 +92,12 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
                                  std::ranges::any_of(world.remotes, [](const auto& entry) {
                                    return entry.first >= kFirstRemoteNode && !entry.second.is_up();
                                  });
-  return first_of(
-      {{is_remote_blocked, "a remote node is down, with on-fail=block"},
-       {awaits_remote, "a remote node is down in maintenance, with 0.3.0"},
-       {is_partly_fenced, "a remote node is partly fenced"},
-       {is_fencing_forgotten, "no member remembers the fencing of a remote node"},
-       {is_remote_unfenceable, "a lost remote node cannot be fenced"},
-       {is_remote_unseen || is_remote_forgotten, "an unseen remote node may be in maintenance"}});
+  return first_of({{is_remote_blocked, "a remote node is down, with on-fail=block"},
+                   {awaits_remote, "a remote node is down in maintenance, with 0.3.0"},
+                   {is_partly_fenced, "a remote node is partly fenced"},
+                   {is_fencing_forgotten, "no member remembers the fencing of a remote node"},
+                   {is_remote_unfenceable, "a lost remote node cannot be fenced"},
+                   {is_remote_unseen, "an unseen remote node may be in maintenance"}});
 }
 
 }  // namespace

@@ -216,15 +216,10 @@ void Oracle::on_fenced(const Node& node) {
   });
   // An added node is unseen, too, unless a running cluster of 0.3.0 or later sees it being added.
   // So is a remote node whose connection the configuration does not allow to start.
-  const bool restarts_all =
-      std::ranges::count(world_.so_far.steps, Args{"restart", "--all"}, &Step::args) > 0;
   const bool may_be_unseen =
-      node.is_remote()
-          ? !world_.links.was_ever_connected(node.id) ||
-                (restarts_all && may_stay_offline(world_, world_.plans.configurations().back(),
-                                                  world_.corosync.nodelist(), node.id))
-          : node.id > node_count(world_.scenario) &&
-                (predates_0_3(world_.scenario) || world_.scenario.has("cold") || restarts_all);
+      node.is_remote() ? !world_.links.was_ever_connected(node.id)
+                       : node.id > node_count(world_.scenario) &&
+                             (predates_0_3(world_.scenario) || world_.scenario.has("cold"));
   if (!had_fault_) {
     record({"needless-fencing", kAnyResource,
             formatted("{} is fenced without any fault", node.name),

@@ -67,21 +67,17 @@ bool is_implied(const Action& earlier, const Action& later) {
 /// Pacemaker plans nothing while an action runs. An ordering therefore protects a running action if
 /// it is in the configuration of either plan, whatever has been added or removed in between.
 void check_running(World& world, const Action& action, Checks& checks) {
-  const bool is_without_corosync =
-      !world.node(action.node).is_remote() && !world.corosync.is_running(action.node);
   for (const Action& running : world.actions.running()) {
     if (running.plan == nullptr || running.plan->time > action.plan->time) {
       continue;
     }
     const auto add = [&](bool awaits_all) {
-      checks.push_back(
-          {"order", action.resource,
-           formatted("the {} begins during the {}", action.text(), running.text()),
-           first_of({{running.plan->ignores_orderings, kLoop},
-                     {!can_await(world, action, running.node), kHidden},
-                     {is_without_corosync && running.plan != action.plan, "corosync has died"},
-                     {!awaits_all, kCloneMin}}),
-           running.plan == action.plan ? action.plan : nullptr});
+      checks.push_back({"order", action.resource,
+                        formatted("the {} begins during the {}", action.text(), running.text()),
+                        first_of({{running.plan->ignores_orderings, kLoop},
+                                  {!can_await(world, action, running.node), kHidden},
+                                  {!awaits_all, kCloneMin}}),
+                        running.plan == action.plan ? action.plan : nullptr});
     };
     if (is_implied(running, action)) {
       add(true);

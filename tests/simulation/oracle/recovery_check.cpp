@@ -74,8 +74,7 @@ class Requirements {
          {std::ranges::any_of(related, [this](const auto& each) { return awaits_stops(each); }),
           "clone-min blocks a stop"},
          {is_locked || may_stay_locked, "a node may hold a shutdown lock"},
-         {has_unrecoverable_guest(), "a container has failed in maintenance"},
-         {awaits_unseen_node() || awaits_unseen_guest(), "an unseen node is in maintenance"}});
+         {has_unrecoverable_guest(), "a container has failed in maintenance"}});
   }
 
  private:
@@ -110,27 +109,6 @@ class Requirements {
     });
     return !resource.has("target-role=Unpromoted") && !resource.has("promoted-max=0") &&
            !resource.has("promoted-node-max=0") && !narrowed(id, "promote", nodes).empty();
-  }
-
-  /// A node in maintenance is not fenced, so a cluster that has started without it waits for it.
-  bool awaits_unseen_node() const {
-    return world_.so_far.sets("--all") &&
-           std::ranges::any_of(world_.corosync.nodelist(), [this](NodeId id) {
-             return !members_.contains(id) && configuration_.node_has(id, "maintenance");
-           });
-  }
-
-  /// The same holds for a guest whose unmanaged container runs where its connection may not start.
-  bool awaits_unseen_guest() const {
-    const auto is_in_standby = [this](NodeId node) {
-      return configuration_.node_has(node, "standby") || world_.administrator.has_set_standby(node);
-    };
-    return world_.so_far.sets("--all") &&
-           std::ranges::any_of(world_.remotes, [&](const auto& entry) {
-             const std::string container = container_of(entry.first);
-             return std::ranges::any_of(world_.nodes_with(container, ""), is_in_standby) &&
-                    !configuration_.manages(container);
-           });
   }
 
   /// As in Pacemaker, all starts wait for the fencing of a guest whose container has failed in

@@ -101,7 +101,7 @@ void Administrator::run_on_remote(Node& node, const Args& args) {
   } else if (command == "cluster stop" && node.id != kReplicaNode) {
     on_stopped(node);
     node.stop_daemon();
-  } else if (command == "wait") {
+  } else if (command == "wait" || args[0] == "attrd_updater") {
     send_request(node, args, [] {});
   }
 }
@@ -168,7 +168,8 @@ void Administrator::execute(Node& node, const Args& args, const std::function<vo
 /// For the commands that are one request to the daemon.
 void Administrator::send_request(Node& node, const Args& args,
                                  const std::function<void()>& on_success) {
-  if (!node.daemon || (node.daemon->controller() == nullptr && args[0] != "wait")) {
+  if (!node.daemon ||
+      (node.daemon->controller() == nullptr && !node.is_remote() && args[0] != "wait")) {
     return;
   }
   const auto handler = [this, args, on_success](const ipc::Reply& reply) {

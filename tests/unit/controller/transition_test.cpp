@@ -115,6 +115,36 @@ TEST(Transition, AGuestCountsAsFencedOnlyAfterTheProbes) {
   EXPECT_THAT(take(transition), ElementsAre("start A on node1"));
 }
 
+TEST(Transition, ARenamedResourceWaitsForTheActionsOfItsFormerName) {
+  DispatchedAction start = running("start", "Old");
+  GraphAction probe = graph_action(1, "monitor", "New");
+  start.agent = probe.agent = {"ocf", "heartbeat", "Dummy"};
+  Transition transition = transition_of({probe, graph_action(2, "start", "Other")}, during(start),
+                                        {.resources = {test::primitive("New")}});
+  EXPECT_THAT(take(transition), ElementsAre("start Other on node1"));
+  EXPECT_FALSE(transition.needs_next_plan());
+  transition.finish(start.key, true);
+  EXPECT_TRUE(transition.needs_next_plan());
+}
+
+TEST(Transition, TheActionsInAGuestWaitForAChangeOfItsContainer) {
+  GraphAction inside = graph_action(1, "start", "A");
+  inside.node = "guest";
+  Transition transition =
+      transition_of({inside, graph_action(2, "start", "B")}, during(running("stop", "VM")),
+                    {.resources = {test::primitive("VM").meta({{"remote-node", "guest"}})}});
+  EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
+  EXPECT_THAT(transition.waits(), ElementsAre(HasSubstr("start A on guest waits for stop VM")));
+}
+
+TEST(Transition, OnlyStopsRunWhileARemoteNodeMayHaveAnUnknownStart) {
+  Transition transition =
+      transition_of({graph_action(1, "start", "A"), graph_action(2, "promote", "B"),
+                     graph_action(3, "stop", "C")},
+                    {.has_uncertain_remotes = true});
+  EXPECT_THAT(take(transition), ElementsAre("stop C on node1"));
+}
+
 TEST(Transition, AFailureHoldsBackWhatWaitsForIt) {
   Transition transition =
       transition_of({graph_action(1, "start", "A"), graph_action(2, "start", "B", {1})});

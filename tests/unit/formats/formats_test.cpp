@@ -257,6 +257,14 @@ TEST(Formats, RestartRecord) {
   });
   recording.add(encode(RestartRecord{.ring = 1}));
   recording.add(encode(full_restart_record()));
+  recording.add(encode(RestartRecord{
+      .node = {1, "node1"},
+      .session = "session",
+      .failures = {{"A", "<lrm_rsc_op/>"}},
+      .remote_failures = {{"far1", {"boot", {{"fail-count-A", "1"}}, {{"A", "<lrm_rsc_op/>"}}}}},
+      .shutdown_locks = "<lrm_resource/>",
+      .resumable = Resumable{7, true, {1}, {{1, "session"}}},
+      .state = {"snapshot", "digest", "owed", Duration{9}}}));
   recording.compare_with("restart_record");
 }
 
@@ -380,10 +388,11 @@ TEST(Formats, Links) {
   Recording recording(Recording::Syntax::binary, round_trip(link::from_frame, link::to_frame));
   for (const link::Message& message : complete<link::Message>(
            {link::Open{1, true}, full_welcome(), link::Refusal{"reason"},
-            link::Resume{"history", 1}, link::Run{full_action()}, link::Acknowledge{1},
-            link::Align{{"a"}, {"b"}, true}, link::Adopt{"name", true, "value", true},
-            link::Hint{"A"}, link::Release{}, link::Superseded{}, link::Report{1, "\xff"},
-            link::Started{{"A"}}, link::AgentsInstalled{}, link::Relay{1, "body"}})) {
+            link::Resume{"history", 1}, link::Resume{"history", 1, {{"name", true, "value", true}}},
+            link::Run{full_action()}, link::Acknowledge{1}, link::Align{{"a"}, {"b"}, true},
+            link::Adopt{"name", true, "value", true}, link::Hint{"A"}, link::Release{},
+            link::Superseded{}, link::Report{1, "\xff"}, link::Started{{"A"}},
+            link::AgentsInstalled{}, link::Relay{1, "body"}})) {
     recording.add(link::to_frame(message));
   }
   recording.compare_with("links");

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// The DC gives up on an action whose result does not arrive. An action that may be waiting in its
+// node's queue has no deadline until it can run. A stop would otherwise fail, and its node be
+// fenced, because of another slow action or a `debug-start`.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "core/controller/context/context.h"
+
+namespace mainstay::controller {
+
+class ActionDeadlines {
+ public:
+  /// Follows the actions in flight, and arms Timer::deadline.
+  void watch(Context& node);
+  /// For that timer. Sends OperationLost.
+  void give_up_overdue(Context& node);
+
+ private:
+  std::map<std::string, TimePoint> deadlines_;  ///< by the key of the action
+};
+
+}  // namespace mainstay::controller
