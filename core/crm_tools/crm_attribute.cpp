@@ -217,6 +217,10 @@ int serve(Run& run, AttributeOptions& request) {
     return run.print_error(fail(Errc::invalid_input, "no attribute name specified. Use --name"));
   }
   request.node = attribute_target(request.node);
+  if (changes && *section == Section::status && !request.name.empty() && request.pattern.empty()) {
+    // On a remote node, a query would wait for the cluster.
+    return change_transient(run, request, {request.name}, request.node);
+  }
   using Scope = ipc::QueryStatus::Scope;
   const bool is_narrow =
       *section == Section::status ||

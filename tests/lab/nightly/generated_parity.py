@@ -81,6 +81,8 @@ class Pair:
     def configure(self, cluster, resources, constraints, prepare=None):
         """Replaces the previous run's configuration, and starts everything at once."""
         cluster.start(*(node for node in self.nodes if node not in cluster.members))
+        # The hosts share the machine's load average. A node that limits its actions for that reason aborts transitions at other points.
+        cluster.run("crm_attribute -t crm_config -n load-threshold -v 10000%")
         cluster.run("crm_attribute -t crm_config -n stop-all-resources -v true")
         cluster.wait("all resources to stop", lambda: not cluster.places())
         devices = cluster.infrastructure_xml()
