@@ -378,6 +378,19 @@ void write_operation(pugi::xml_node resource, const OperationRecord& record) {
   }
 }
 
+void forget_promoted_monitors(Document& document, const std::string& node,
+                              const std::string& resource) {
+  pugi::xml_node history = find_history(TreeAccess::of(document), node, resource);
+  const auto shows_promoted = [](const pugi::xml_node& entry) {
+    return entry.attribute("interval").as_llong() > 0 &&
+           entry.attribute("rc-code").as_int() == model::kOcfRunningPromoted &&
+           !value_of(entry, "id").ends_with("_last_failure_0");
+  };
+  while (history.remove_child(history.find_child(shows_promoted))) {
+    document.count_status_update();
+  }
+}
+
 void forget_operation(Document& document, const std::string& node, const std::string& resource,
                       const std::string& operation, Duration interval) {
   ResourceHistory& history = history_of(TreeAccess::of(document), node);

@@ -61,6 +61,10 @@ void forget_arrivals(Document& document);
 /// record_operation() in an lrm_resource element of any tree, a simulation's for one.
 void write_operation(pugi::xml_node resource, const OperationRecord& record);
 
+/// Call it after a failed start, which has replaced the entry of the last stop. The scheduler would
+/// otherwise demote the instance, because of a monitor that had run before that stop.
+void forget_promoted_monitors(Document& document, const std::string& node,
+                              const std::string& resource);
 /// Removes the entry of a recurring operation that was cancelled.
 void forget_operation(Document& document, const std::string& node, const std::string& resource,
                       const std::string& operation, Duration interval);

@@ -78,8 +78,12 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
   if (cib_.supports(Feature::outages)) {
     record_outage(result);
   }
-  if (!is_expected(result)) {
-    record_failure(result, sent);
+  if (is_expected(result)) {
+    return true;
+  }
+  record_failure(result, sent);
+  if (result.action.task == Task::start && cib_.supports(Feature::ended_monitors)) {
+    cib::forget_promoted_monitors(cib_.document(), result.action.node, result.action.resource);
   }
   return true;
 }

@@ -37,8 +37,9 @@ enum class Feature {
   absent_nodes,      ///< an unreachable node in maintenance mode is not probed
   inherited_state,   ///< a new cluster learns of idle remote nodes and of earlier fabric fencing
 
-  outages,             ///< nodes are checked, and outages and early failures are recorded
-  announced_stops,     ///< a stop names the resources that stop after it
+  outages,          ///< nodes are checked, and outages and early failures are recorded
+  announced_stops,  ///< a stop names the resources that stop after it
+  ended_monitors,  ///< a failed start removes the monitors of an earlier promotion from the history
   owed_notifications,  ///< a new DC sends the notifications of its predecessor's actions
   named_waits,         ///< the DC reports why actions wait
   foreign_values,  ///< a node that joins again keeps the attributes that other nodes have set for
@@ -78,6 +79,7 @@ constexpr int level_of(Feature feature) {
       return 4;
     case Feature::outages:
     case Feature::announced_stops:
+    case Feature::ended_monitors:
     case Feature::owed_notifications:
     case Feature::named_waits:
     case Feature::foreign_values:

@@ -53,9 +53,9 @@ KNOWN_DIFFERENCES = (
     KnownDifference("Pacemaker promotes a second instance before it has probed a node that has rejoined in maintenance mode",
                     r"Unmanaged instance P:\d+ will be left promoted[^\n]*\n[^\n]*Actions: Demote +P:\d+",
                     ("P",), "", "promote demote"),
-    KnownDifference("Pacemaker has erased the remote node's history, whose old promoted monitor causes a demotion after a failed start",
-                    r"Result of probe operation for P on far1.*Result of start operation for P on far1: error",
-                    ("P",), "start demote stop", "start stop"))
+    KnownDifference("After a failed start, Pacemaker demotes an instance because of a monitor that had run before its last stop",
+                    r"Result of start operation for P on \w+: error.*Actions: Stop +P:\d+ +\( +Promoted",
+                    ("P",), "start stop", "start demote stop"))
 
 
 def has_stale_monitor(cluster):

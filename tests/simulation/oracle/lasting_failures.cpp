@@ -69,7 +69,9 @@ void LastingFailures::on_failure(const model::ResourceEvent& result) {
     add_lasting(result.resource, world_.loop.now());
   }
   failed_.insert(primitive_of(result.resource));
-  if (std::ranges::any_of(kUnforgiving, [this](auto each) { return world_.scenario.sets(each); })) {
+  const bool awaits_fencing = world_.scenario.sets("on-fail=fence") && !can_fence(world_.scenario);
+  if (awaits_fencing ||
+      std::ranges::any_of(kUnforgiving, [this](auto each) { return world_.scenario.sets(each); })) {
     require_cleanup(world_.loop.now());
   }
 }
