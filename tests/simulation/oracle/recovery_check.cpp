@@ -72,7 +72,7 @@ class Requirements {
     return first_of(
         {{std::ranges::any_of(related, is_unmanaged), "a related resource is unmanaged"},
          {std::ranges::any_of(related, [this](const auto& each) { return awaits_stops(each); }),
-          "clone-min blocks a stop"},
+          kBlockedStop},
          {is_locked || may_stay_locked, "a node may hold a shutdown lock"},
          {has_unrecoverable_guest(), "a container has failed in maintenance"}});
   }

@@ -7,6 +7,8 @@
 
 namespace mainstay::simulation {
 
+inline constexpr Exception kBlockedStop = "clone-min blocks a stop";
+
 struct World;
 
 /// Checks each resource that must run on the partition `members`.

@@ -157,7 +157,12 @@ class Exceptions {
         join(world_.node(*partition_.members.begin()).controller()->info().blocked, " ");
     const bool may_migrate =
         blocked.find(formatted("live migration of {} from", id)) != std::string::npos;
+    // As in Pacemaker, both ends of an abandoned live migration are shown until their stops.
+    const bool awaits_stops =
+        spans_nodes && configuration_.primitives.contains(id) &&
+        freeze_of(world_, configuration_, partition_.members, id) == kBlockedStop;
     return first_of({{is_unmanaged, "the resource is unmanaged"},
+                     {awaits_stops, kBlockedStop},
                      {!partition_.is_repaired && may_migrate,
                       "the source of a live migration is shown as unreachable"},
                      {is_kept, "stop-removed-resources=false"},
