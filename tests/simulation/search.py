@@ -140,8 +140,8 @@ def explain(programs, violation, cib):
     return False, "the planned actions have not run"
 
 
-def never_starts(cib, resource):
-    """Whether Pacemaker does not start the resource even if no node has any history or failure."""
+def stays_stopped(cib, resource):
+    """Whether Pacemaker's transitions end without the resource, even if no node has any history or failure."""
     for state in cib.iter("node_state"):
         for part in state.findall("lrm"):
             state.remove(part)
@@ -149,12 +149,16 @@ def never_starts(cib, resource):
             attributes[:] = [pair for pair in attributes if pair.get("name").startswith("#")]
             child(attributes, "nvpair", id=f"{state.get('id')}-pingd", name="pingd", value="1000")
     text = to_text(cib)
+    running, has_started, has_ended = 0, False, False
     for _ in range(ROUNDS):
         answer = Oracle(None)(text)
-        if answer.code != 0 or re.search(rf"Resource action: +{resource}(:\d+)? +start on", answer.printed):
+        if answer.code != 0:
             return False
+        tasks = re.findall(rf"Resource action: +{resource}(?::\d+)? +(start|stop) on", answer.printed)
+        running += tasks.count("start") - tasks.count("stop")
+        has_started, has_ended = has_started or "start" in tasks, not CHANGE.search(answer.printed)
         text = with_promotion_scores(answer.after)
-    return True
+    return not has_started or (has_ended and running == 0)
 
 
 def explain_after_faults(programs, violation, cib):
@@ -164,8 +168,8 @@ def explain_after_faults(programs, violation, cib):
            for answer in (Oracle(None)(text), simulate([programs.ours, "simulate"], text))):
         return True, "Pacemaker's graph has the same loop"
     missing = re.search(r"(\S+) is active on no node", violation)
-    if missing and never_starts(cib, missing[1]):
-        return True, "Pacemaker never starts the resource with this configuration"
+    if missing and stays_stopped(cib, missing[1]):
+        return True, "Pacemaker does not run the resource with this configuration"
     return False, "a fault may be the cause"
 
 
