@@ -262,6 +262,16 @@ bool ClusterNodes::is_written_off(const std::string& node) const {
   return fenced_.contains(node) && (member == nullptr || member->session == kCutOffSession);
 }
 
+void ClusterNodes::set_seniority(std::vector<std::uint32_t> seniority) {
+  seniority_ = std::move(seniority);
+  for (const auto& [id, member] : members_) {
+    const bool is_fenced = member.session == kFencedSession || member.session == kCutOffSession;
+    if (is_fenced && cib_.supports(Feature::silent_members)) {
+      std::erase(seniority_, id);
+    }
+  }
+}
+
 bool ClusterNodes::expel(const std::string& target, const std::string& session, bool is_cut_off) {
   if (const auto found = find_by_name(members_, target); found != members_.end()) {
     auto& [id, member] = *found;

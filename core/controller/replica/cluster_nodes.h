@@ -58,7 +58,8 @@ class ClusterNodes {
   void mark_online(std::uint32_t id, const Member& member);
   void add(std::uint32_t id, const Member& member, bool has_restarted);
   void stand_alone(std::uint32_t id, const Member& self);
-  void set_seniority(std::vector<std::uint32_t> seniority) { seniority_ = std::move(seniority); }
+  /// For the result of a join round. A member may have been fenced since its offer.
+  void set_seniority(std::vector<std::uint32_t> seniority);
   const Member& set_leaving(std::uint32_t id);
   /// None if it is not a member.
   std::optional<Member> remove(std::uint32_t id);
