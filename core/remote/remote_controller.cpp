@@ -60,6 +60,12 @@ bool RemoteController::may_feed_watchdog(TimePoint now) const {
 // Sessions
 
 void RemoteController::on(const controller::LinkFrame& event) {
+  // The network may have delayed an order until the cluster has taken this node for fenced. Its
+  // watchdog does not prevent that while it runs nothing.
+  if (event.link == link_ && now_.steady - last_contact_ > link::kSilence + link::kHeartbeat) {
+    end_session("the cluster node was silent for too long");
+    return;
+  }
   if (event.frame.empty()) {
     last_contact_ = event.link == link_ ? now_.steady : last_contact_;
     return;
@@ -110,6 +116,7 @@ void RemoteController::open(const controller::LinkFrame& event, const link::Open
       history_.clear();
     }
     link_ = event.link;
+    last_contact_ = now_.steady;
     ++sessions_;
   }
   std::vector<std::string> started = host_.started();
