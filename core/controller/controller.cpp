@@ -300,7 +300,7 @@ void Controller::State::settle() {
     }
     remotes_.review();
     dc_.hold_starts(deadlines_.is_any_uncertain());
-    if (node_.is<InCluster>() && node_.synced()) {
+    if (node_.is<InCluster>() && node_.synced() && !departure_.has_departed()) {
       fencer_.advance();
     }
     if (node_.is_dc()) {

@@ -105,6 +105,7 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
           [&](const AdoptConfiguration& adoption) { change_handler_.apply(from, sent, adoption); },
           [&](const ShutdownNode&) { apply_shutdown(from, sent); },
           [&](const Leaving&) { apply_leaving(from); },
+          [&](const Witnessed& witnessed) { departure_.on(witnessed); },
           [&](const Barrier& barrier) {
             if (is_own) {
               contact_.barrier_returned(barrier.number);
@@ -173,9 +174,7 @@ void Controller::State::apply_shutdown(std::uint32_t from, WallTime sent) {
 void Controller::State::apply_leaving(std::uint32_t from) {
   replica_.apply_leaving(from);
   dc_.replan();
-  if (from == node_.self().id) {
-    departure_.leave("");
-  }
+  departure_.note_leaving(from);
 }
 
 }  // namespace mainstay::controller

@@ -90,7 +90,9 @@ Result<int> run(const Options& options) {
   }
   Result<int> ended = serve(io, system, options, *membership, corosync);
   membership->leave();  // After a failed start, it must not call the role that is gone.
-  // What was still queued for the others when we left goes out before the process ends.
+  // The queued messages are sent before the process ends. A timer that has outlived its owner must
+  // not delay the next daemon.
+  machine.cancel_timers();
   io.restart();
   io.run_for(membership::kFarewell);
   return ended;

@@ -58,6 +58,14 @@ bool TimerWheel::cancel(TimerId id) {
   return true;
 }
 
+void TimerWheel::cancel_all() {
+  for (std::uint32_t index = 0; index < cells_.size(); ++index) {
+    if (const std::uint32_t generation = cells_[index].generation; generation % 2 == 1) {
+      cancel({index, generation});
+    }
+  }
+}
+
 std::optional<TimePoint> TimerWheel::next_due() {
   while (const auto level = lowest_level()) {
     const auto slot = static_cast<unsigned>(std::countr_zero(occupied_[*level]));

@@ -37,6 +37,7 @@ class TimerWheel {
   TimerId add(TimePoint due);
   /// False: it is not armed (it was due, or cancelled).
   bool cancel(TimerId id);
+  void cancel_all();
   bool is_armed(TimerId id) const;
 
   /// When advance_to will next have something to give; nothing if no timer is armed.

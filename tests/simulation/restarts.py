@@ -51,6 +51,20 @@ def step_of(draw: random.Random, resources: list[str], nodes: list[str]) -> str:
         f"{node} agent-exit start 1 {resource} until healed", f"{other} cluster stop", f"{other} stop", f"{other} breakdown"))
 
 
+def without_races(steps: list[str], settings: str) -> list[str]:
+    """Leaves no step whose outcome depends on the durations of actions, even without a restart."""
+    kept = []
+    for step in steps:
+        if step.endswith("cluster stop"):  # The moves must end before the cluster can lose quorum.
+            kept.append(step.replace("cluster stop", "stop"))
+        # A new parameter clears the failures. A would move while its node is about to leave the standby.
+        if "on-fail=standby" not in settings or " update A " not in step:
+            kept.append(step)
+        if "on-fail=fence" in settings and step.endswith("crash A"):  # A node that cannot be fenced begins no new monitor.
+            break
+    return kept or ["node1 node unstandby --all"]
+
+
 def scenarios_of(seed: int) -> tuple[str, str]:
     """The texts without and with restarts."""
     draw = random.Random(seed)
@@ -58,7 +72,7 @@ def scenarios_of(seed: int) -> tuple[str, str]:
     lines, resources, nodes = setup_of(draw, seed, members)
     lines += ["+30s node1 forget", "+0s node1 expect settled"]
     plain, restarted = list(lines), list(lines)
-    steps = [step_of(draw, resources, nodes) for _ in range(draw.randint(1, 5))]
+    steps = without_races([step_of(draw, resources, nodes) for _ in range(draw.randint(1, 5))], lines[0])
     certain = draw.randrange(len(steps))
     for index, step in enumerate(steps):
         plain += [f"+0s {step}", f"+{SETTLE_MS}ms node1 false-hint none"]

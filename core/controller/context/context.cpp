@@ -11,7 +11,8 @@
 namespace mainstay::controller {
 
 bool Context::is_dc() const {
-  return synced() && !nodes().seniority().empty() && nodes().seniority().front() == self().id;
+  return synced() && !nodes().seniority().empty() && nodes().seniority().front() == self().id &&
+         !nodes().members().at(self().id).leaving;
 }
 
 bool Context::is_idle() const {

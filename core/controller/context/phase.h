@@ -34,6 +34,7 @@ struct Joining {
   /// The state of a starting node may be outdated. It sends no offer before this time, unless all
   /// nodes are present or a cluster is running. No round can end without its offer.
   TimePoint listens_until = {};
+  bool has_met_cluster = false;  ///< a running cluster has ended that wait
   bool offered = false;
   std::optional<OutageDeadlines> missed = {};  ///< counts as long as no other host is seen
 };

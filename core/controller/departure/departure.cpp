@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/controller/departure/departure.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "core/base/format.h"
@@ -123,16 +124,51 @@ void Departure::release() {
   progress_->stage = Stage::released;
 }
 
-/// A daemon that is restarting would fence this node unless it learns of its clean departure.
-bool Departure::awaits_witness() {
-  if (node_.nodes().members().size() > 1 || returning_nodes(node_).empty()) {
-    return false;
-  }
+bool Departure::may_wait_for_witness() {
   if (!progress_->witness_due) {
     progress_->witness_due = node_.now().steady + kDaemonRestart;
     node_.emit(ArmTimer{Timer::witness, *progress_->witness_due});
   }
   return node_.now().steady < *progress_->witness_due;
+}
+
+/// A daemon that is restarting would fence this node unless it learns of its clean departure.
+bool Departure::awaits_witness() {
+  return node_.nodes().members().size() == 1 && !returning_nodes(node_).empty() &&
+         may_wait_for_witness();
+}
+
+/// A member may have handed over before it received the leave message.
+bool Departure::awaits_confirmation() {
+  const auto stays = [](const auto& entry) { return !entry.second.leaving; };
+  return node_.supports(Feature::resumed_state) && node_.is<InCluster>() &&
+         (std::ranges::any_of(node_.nodes().members(), stays) || !returning_nodes(node_).empty()) &&
+         may_wait_for_witness();
+}
+
+void Departure::note_leaving(std::uint32_t member) {
+  if (member != node_.self().id) {
+    witness_others();
+  } else if (progress_ && awaits_confirmation()) {
+    progress_->stage = Stage::departed;
+  } else {
+    leave("");
+  }
+}
+
+void Departure::witness_others() {
+  for (const auto& [id, member] : node_.nodes().members()) {
+    if (member.leaving && node_.supports(Feature::resumed_state) && id != node_.self().id &&
+        !has_departed()) {
+      node_.send(Witnessed{id});
+    }
+  }
+}
+
+void Departure::on(const Witnessed& witnessed) {
+  if (witnessed.node == node_.self().id && has_departed()) {
+    leave("");
+  }
 }
 
 void Departure::send_leave_message() {
@@ -171,7 +207,11 @@ void Departure::advance() {
     progress_->stage = Stage::requested;
     node_.send(ShutdownNode{});
   }
-  if (!gives_up_alone()) {
+  if (has_departed()) {
+    if (!awaits_confirmation()) {
+      leave("");
+    }
+  } else if (!gives_up_alone()) {
     send_leave_message();
   }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Graceful shutdown: requests that the cluster move all resources away, receives do_shutdown, sends
-// the leave message and exits. A node that could not stop a resource stays until it can, because
-// the others would otherwise start a resource that still runs here. Without a cluster, the node
-// does the same as a cluster of one.
+// the leave message, and exits when another member has confirmed it. A node that could not stop a
+// resource stays until it can, because the others would otherwise start a resource that still runs
+// here. Without a cluster, the node does the same as a cluster of one.
 #pragma once
 
 #include <functional>
@@ -38,6 +38,8 @@ class Departure {
       : node_(node), parts_(parts), instance_(std::move(instance)), rejoin_(std::move(rejoin)) {}
 
   bool is_leaving() const { return progress_.has_value(); }
+  /// The replica has its leave message. It takes no decision while it waits for a confirmation.
+  bool has_departed() const { return progress_ && progress_->stage == Stage::departed; }
   /// A short description of the actions that delay the shutdown of a node.
   std::string waits_for(const std::string& node) const;
   /// See SetServiceStatus.
@@ -47,6 +49,11 @@ class Departure {
   void request();
   /// The DC has ordered do_shutdown.
   void release();
+  /// The replica has applied the leave message of that member.
+  void note_leaving(std::uint32_t member);
+  /// Confirms the leave messages that the replica has.
+  void witness_others();
+  void on(const Witnessed& witnessed);
   /// The cluster has fenced this node, and the others start what runs here.
   void react_to_own_fencing();
   /// The cluster does not know of the departure any more.
@@ -65,7 +72,7 @@ class Departure {
   void judge_outage();
 
  private:
-  enum class Stage { wanted, requested, released, announced };
+  enum class Stage { wanted, requested, released, announced, departed };
   struct Progress {
     Stage stage = Stage::wanted;
     std::string held_by = {};     ///< failed stops that hold it up, as last logged
@@ -75,7 +82,9 @@ class Departure {
 
   void begin();
   bool gives_up_alone();
+  bool may_wait_for_witness();
   bool awaits_witness();
+  bool awaits_confirmation();
   void send_leave_message();
   void come_back();
   void end_local_shutdown();

@@ -13,6 +13,8 @@ namespace mainstay::controller {
 namespace {
 
 constexpr Duration kSyncTimeout{10'000};
+/// A member that was dropped for its silence is unlikely to send an offer.
+constexpr Duration kTimeoutAfterSilence{1'000};
 constexpr std::uint64_t kNextRing = 4;  ///< so far apart are the numbers of two rings in succession
 /// More rounds than a cluster ever has.
 constexpr std::uint64_t kFarAhead = 1ULL << 32U;
@@ -138,7 +140,11 @@ void Join::change_view(const model::View& view) {
       node_.view().members.begin(), node_.view().members.end(),
       [this](const model::Member& member) { return !node_.nodes().members().contains(member.id); });
   if (cluster == nullptr || cluster->admission || somebody_new || after_gap || can_raise_level()) {
-    begin_round(ballot_ + 1);
+    const bool is_restart_possible =
+        std::ranges::any_of(before.members, [&](const model::Member& member) {
+          return !contains(remaining, member.id) && lists_host(view.hosts, member.id);
+        });
+    begin_round(ballot_ + 1, is_restart_possible);
   }
 }
 
@@ -168,6 +174,7 @@ void Join::drop_silent(const MemberSilent& silent) {
     parts_.dc.replan();
     if (round() != nullptr) {
       begin_round(ballot_ + 1);  // The offers describe a cluster with that member.
+      node_.arm(Timer::sync_watch, kTimeoutAfterSilence);
     }
     return;
   }
@@ -304,7 +311,7 @@ SyncRound* Join::round() {
   return cluster != nullptr && cluster->admission ? &cluster->admission->round : nullptr;
 }
 
-void Join::begin_round(std::uint64_t ballot) {
+void Join::begin_round(std::uint64_t ballot, bool is_restart_possible) {
   ballot_ = ballot;
   SyncRound round(ballot, ids_of(node_.view().members));
   if (auto* cluster = parts_.place.in<InCluster>()) {
@@ -316,12 +323,18 @@ void Join::begin_round(std::uint64_t ballot) {
     if (const auto* joining = parts_.place.in<Joining>()) {
       next.was_apart = joining->was_apart;
       next.listens_until = joining->listens_until;
+      next.has_met_cluster = joining->has_met_cluster;
       next.missed = joining->missed;
     } else if (const auto* receiving = parts_.place.in<Receiving>()) {
       next.was_apart = receiving->was_apart;
+      next.has_met_cluster = true;
     } else {
       next.listens_until = node_.now().steady + node_.view().gathering;
       next.missed = parts_.place.in<OutOfCluster>()->missed;
+    }
+    // The last daemon of that cluster may have handed over, and then returns with its state.
+    if (is_restart_possible && std::exchange(next.has_met_cluster, false)) {
+      next.listens_until = node_.now().steady + node_.view().gathering;
     }
     parts_.place.enter(std::move(next));
     offer_when_met();
@@ -367,6 +380,7 @@ void Join::receive_offer(std::uint32_t from, const Offer& offer) {
   auto* joining = parts_.place.in<Joining>();
   if (joining != nullptr && !offer.seniority.empty()) {
     joining->listens_until = node_.now().steady;  // a cluster runs, and waits for our word
+    joining->has_met_cluster = true;
   }
   if (offer.ballot > ballot_) {
     begin_round(offer.ballot);
@@ -456,8 +470,9 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   parts_.replica.learn_of_idle_remotes(result.idle_remotes);
   parts_.replica.miss(silent);
   learn_of_fencings(parts_.replica, result, std::move(suspects));
+  parts_.dc.take_owed({std::move(owed)});
   if (result.sender == node_.self().id) {
-    node_.send(Snapshot{result.round, node_.replica().encode()}, false);
+    node_.send(Snapshot{result.round, node_.replica().encode(), parts_.dc.owed()}, false);
   }
   const std::optional<RestartRecord> restart = parts_.predecessor.record_to_offer();
   if (restart && !restart->tickets.empty() && !result.resumes) {  // ordered before the first plan
@@ -467,7 +482,6 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   const bool was_sole_survivor =
       node_.view().hosts.size() == 1 && result.accepted.ring == node_.view().ring_seq;
   enter_cluster(result.quorate || was_sole_survivor, unsynced_nodes, result.configuration_from);
-  parts_.dc.take_owed({std::move(owed)});
 }
 
 /// A new history: what ran before is found by probes.
@@ -529,6 +543,7 @@ Join::Kept Join::receive_snapshot(const Snapshot& snapshot) {
   }
   adopt_foreign_values(*cluster);
   parts_.replica = std::move(*cluster);
+  parts_.dc.take_owed({snapshot.owed});
   Kept after = std::move(receiving->after);
   enter_cluster(receiving->knows_all, receiving->unsynced_nodes, receiving->configuration_from);
   return after;
@@ -613,6 +628,7 @@ void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nod
   parts_.fencer.forget_undelivered();
   parts_.dc.replan();
   parts_.attributes.forget_told();
+  parts_.departure.witness_others();
   node_.emit(ListStarted{});
   node_.emit(CancelTimer{Timer::sync_watch});
   parts_.storage.report_if_current();

@@ -75,7 +75,8 @@ class Join {
 
  private:
   SyncRound* round();
-  void begin_round(std::uint64_t ballot);
+  /// `is_restart_possible`: a daemon has just left, and its host has stayed.
+  void begin_round(std::uint64_t ballot, bool is_restart_possible = false);
   void reset_joiner(const Member& self);
   bool all_hosts_are_there() const;
   bool can_resume() const;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The notifications that agents must still receive because an action has begun. Every member keeps
-// them, so that they outlive an aborted transition and its DC. They are not replicated: a DC is the
-// most senior member, so it has seen them all. Pure.
+// them, so that they outlive an aborted transition and its DC. They are not part of the replica,
+// because the DC records them before their message is ordered. A joining node receives them with
+// the snapshot. Pure.
 #pragma once
 
 #include <functional>

@@ -63,6 +63,7 @@ static void fields(Codec& codec, EndRound& end) {
 static void fields(Codec& codec, Snapshot& snapshot) {
   codec("round", snapshot.round);
   codec("replica", Bytes{snapshot.replica});
+  codec.optional("owed", snapshot.owed, !snapshot.owed.empty());
 }
 
 static void fields(Codec& codec, EditCib& edit) {
@@ -142,6 +143,10 @@ static void fields(Codec& codec, ShutdownNode& /*request*/) {
 
 static void fields(Codec& codec, Leaving& /*leaving*/) {
   codec.no_fields();
+}
+
+static void fields(Codec& codec, Witnessed& witnessed) {
+  codec("node", witnessed.node);
 }
 
 static void fields(Codec& codec, GiveUp& given_up) {
@@ -245,7 +250,7 @@ static void fields(Codec& codec, Envelope& envelope) {
       "shutdown", "leaving", "facts", "report", "give_up", "stored", "end_round", "echo", "fence",
       "fence_step", "fence_step_ended", "fence_ended", "forget_past", "write_dampened", "returned",
       "power_on_ended", "remote_connected", "remote_unreachable", "remote_lost", "remote_returned",
-      "remote_report", "owe", "silent", "adopt"};
+      "remote_report", "owe", "silent", "adopt", "witnessed"};
   // clang-format on
   codec("s", envelope.session);
   codec("w", envelope.sent);

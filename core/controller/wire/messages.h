@@ -63,12 +63,6 @@ struct EndRound {
   std::uint64_t ballot = 0;
 };
 
-/// A whole replica for those who joined in the round of that id.
-struct Snapshot {
-  std::uint64_t round = 0;
-  std::string replica;
-};
-
 struct EditCib {
   std::uint64_t request = 0;  ///< of the sender's client; 0 if no client waits
   cib::Change change;
@@ -114,6 +108,13 @@ struct RunActions {
 /// Feature::owed_notifications: the DC, or the next one, must send these. See OwedNotifications.
 struct OweNotifications {
   std::vector<DispatchedAction> notifications;
+};
+
+/// A whole replica for those who joined in the round of that id.
+struct Snapshot {
+  std::uint64_t round = 0;
+  std::string replica;
+  std::vector<DispatchedAction> owed = {};  ///< see OweNotifications
 };
 
 /// The end of an ordered action, or a changed result of a recurring one. `action.node` ran it.
@@ -179,6 +180,10 @@ struct Returned {
 struct ShutdownNode {};
 /// The sender's last word: it has nothing left to do.
 struct Leaving {};
+/// Feature::resumed_state: the sender has recorded the Leaving of that member, which may now exit.
+struct Witnessed {
+  std::uint32_t node = 0;
+};
 /// The DC has waited long enough for the mainstayd of a host that is in the ring. From level 1 on.
 struct GiveUp {
   std::uint32_t node = 0;
@@ -263,7 +268,7 @@ using Message =
                  GiveUp, Stored, EndRound, Barrier, FenceRequested, FenceStep, FenceStepEnded,
                  FenceEnded, ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
                  RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport, OweNotifications,
-                 MemberSilent, AdoptConfiguration>;
+                 MemberSilent, AdoptConfiguration, Witnessed>;
 
 /// `session` is the sender's. A message is void if the replica has another session for its sender.
 struct Envelope {

@@ -147,6 +147,12 @@ bool AsioLoop::cancel(timer::TimerId id) {
   return true;
 }
 
+void AsioLoop::cancel_timers() {
+  state_->wheel.cancel_all();
+  std::ranges::fill(state_->callbacks, nullptr);
+  state_->postpone_wake();
+}
+
 void AsioLoop::run_in_thread(Callback work, Callback done) {
   const auto thread = state_->threads.emplace(state_->threads.end());
   const Callback finish = [weak = std::weak_ptr(state_), thread, done] {

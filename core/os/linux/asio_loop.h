@@ -32,6 +32,8 @@ class AsioLoop final : public Loop {
   void run_in_thread(Callback work, Callback done) override;
   Result<std::unique_ptr<DirectoryWatch>> watch_directories(Callback on_change) override;
 
+  /// The io_context then runs only until its input and output are complete. Not from a callback.
+  void cancel_timers();
   /// The number of armed timers.
   std::size_t size() const;
 

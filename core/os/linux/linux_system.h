@@ -13,6 +13,8 @@ class LinuxSystem final : private Processes {
   explicit LinuxSystem(boost::asio::io_context& io) : io_(io), loop_(io) {}
 
   System parts() { return {loop_, system_files(), *this}; }
+  /// See AsioLoop.
+  void cancel_timers() { loop_.cancel_timers(); }
 
  private:
   std::unique_ptr<ProgramRunner> make_runner() override;

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/controller/replica/replica.h"
+#include "core/controller/wire/cbor.h"
 #include "core/controller/wire/packed_messages.h"
 
 namespace mainstay::controller {
@@ -122,6 +123,22 @@ TEST(Messages, TheFirstReleaseIsSpokenToInItsOwnForm) {
     names += name + " ";
   }
   EXPECT_EQ(names, "cib facts in_flight known members past position private report standing ");
+}
+
+TEST(Messages, LargeByteStringsKeepTheirPlaces) {
+  const auto bytes = [](std::size_t size, std::uint8_t value) {
+    return Json::binary(std::vector<std::uint8_t>(size, value));
+  };
+  for (const std::size_t size : {4095UL, 4096UL, 70'000UL}) {
+    const Json json = {{"a", bytes(0, 0)},
+                       {"b", {bytes(size, 0x40), bytes(3, 1), bytes(size, 0x5F)}},
+                       {"c", std::string(size, 'x')},
+                       {"d", bytes(size, 2)}};
+    const std::string encoded = to_cbor(json);
+    EXPECT_EQ(parse_cbor(encoded).value_or(Json()), json);
+    EXPECT_FALSE(parse_cbor(encoded.substr(0, encoded.size() - 1)));
+    EXPECT_FALSE(parse_cbor(encoded + '\0'));
+  }
 }
 
 TEST(Messages, GarbageIsRefusedAndNeverThrows) {

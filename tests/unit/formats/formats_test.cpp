@@ -226,7 +226,9 @@ std::vector<Message> cluster_messages() {
           RemoteReport{"far1", 1, 2, "\xff"},
           OweNotifications{{DispatchedAction{}}},
           MemberSilent{1, "session"},
-          AdoptConfiguration{"<cib/>", {{1, 2}, {3, 0}}, {{1, 1}}}};
+          AdoptConfiguration{"<cib/>", {{1, 2}, {3, 0}}, {{1, 1}}},
+          Witnessed{1},
+          Snapshot{1, "\xff", {DispatchedAction{}}}};
 }
 
 /// Every alternative of the variant must have a sample.

@@ -34,6 +34,21 @@ TEST(AsioLoop, CallsBackInOrderAndNeverEarly) {
   EXPECT_EQ(timers.size(), 0U);
 }
 
+TEST(AsioLoop, RunsOutOfWorkWhenAllTimersAreCancelled) {
+  boost::asio::io_context reactor;
+  AsioLoop timers(reactor);
+  const TimerId first = timers.arm(steady_now(), [] { ADD_FAILURE(); });
+  timers.cancel(timers.arm(steady_now(), [] { ADD_FAILURE(); }));
+  timers.arm(steady_now() + std::chrono::hours(1), [] { ADD_FAILURE(); });
+  timers.cancel_timers();
+  EXPECT_EQ(timers.size(), 0U);
+  int calls = 0;
+  timers.arm(steady_now(), [&] { ++calls; });
+  EXPECT_FALSE(timers.cancel(first));
+  reactor.run();
+  EXPECT_EQ(calls, 1);
+}
+
 TEST(AsioLoop, CancelsOthersOfTheSameMomentFromACallback) {
   boost::asio::io_context reactor;
   AsioLoop timers(reactor);
