@@ -157,10 +157,11 @@ class Exceptions {
         join(world_.node(*partition_.members.begin()).controller()->info().blocked, " ");
     const bool may_migrate =
         blocked.find(formatted("live migration of {} from", id)) != std::string::npos;
+    const Exception frozen = configuration_.primitives.contains(id)
+                                 ? freeze_of(world_, configuration_, partition_.members, id)
+                                 : Exception();
     // As in Pacemaker, both ends of an abandoned live migration are shown until their stops.
-    const bool awaits_stops =
-        spans_nodes && configuration_.primitives.contains(id) &&
-        freeze_of(world_, configuration_, partition_.members, id) == kBlockedStop;
+    const bool awaits_stops = spans_nodes && frozen == kBlockedStop;
     return first_of({{is_unmanaged, "the resource is unmanaged"},
                      {awaits_stops, kBlockedStop},
                      {!partition_.is_repaired && may_migrate,
@@ -170,7 +171,7 @@ class Exceptions {
                      {may_be_unmonitored, "a service has crashed, and an action is blocked"},
                      {!partition_.is_repaired && world_.failures.may_be_overlooked(id),
                       "an option hides failures"},
-                     {is_hindered(id) && display_.failed.contains(id),
+                     {(is_hindered(id) || !frozen.empty()) && display_.failed.contains(id),
                       "the resource is shown as failed, and cannot recover"}});
   }
 
