@@ -16,7 +16,10 @@ namespace {
 Check check_member(const World& world, const NodeSet& members, const Node& member) {
   int level = controller::kLevel;
   for (const Node& node : world.nodes) {
-    if (node.daemon && members.contains(node.id)) {
+    // A node whose shutdown is blocked is still a member.
+    const bool is_staying =
+        node.controller() != nullptr && !node.is_alone() && world.corosync.is_quorate(node.id);
+    if (node.daemon && (members.contains(node.id) || is_staying)) {
       level = std::min(level, node.daemon->level());
     }
   }
