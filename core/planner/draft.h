@@ -71,6 +71,8 @@ class Draft {
   void add(const Wait& wait);
   /// See Plan::probing.
   void note_probing(const std::string& node) { plan_.probing.insert(node); }
+  /// See Plan::probed_later.
+  void note_later_probe(const std::string& node) { plan_.probed_later.insert(node); }
   Plan finish() &&;
 
  private:

@@ -58,9 +58,10 @@ struct Plan {
   std::vector<NamedWait> waits{};
   /// One sentence for each wait that was omitted because it would have closed a loop.
   std::vector<std::string> omitted_waits{};
-  std::set<std::string> busy_sets{};  ///< by cib::Relations::set_of()
-  std::set<std::string> probing{};    ///< the nodes of Situation::restarted that it waits for
-  bool ignores_sets = false;          ///< Stops are urgent, so a set can run several transitions.
+  std::set<std::string> busy_sets{};     ///< by cib::Relations::set_of()
+  std::set<std::string> probing{};       ///< the nodes of Situation::restarted that it waits for
+  std::set<std::string> probed_later{};  ///< the restarted nodes with probes in a busy set
+  bool ignores_sets = false;  ///< Stops are urgent, so a set can run several transitions.
 };
 
 }  // namespace mainstay::planner

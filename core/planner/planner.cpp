@@ -51,6 +51,11 @@ Plan make_plan(model::TransitionGraph graph, const cib::Document& document,
   for (const std::size_t index : probes_after_restart(draft)) {
     draft.note_probing(draft[index].node);
   }
+  for (const std::size_t index : probes_of_restarted_nodes(draft)) {
+    if (draft.is_left_out(index)) {
+      draft.note_later_probe(draft[index].node);
+    }
+  }
   return std::move(draft).finish();
 }
 

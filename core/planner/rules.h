@@ -34,7 +34,8 @@ Waits for_migration_sources(const Draft& draft);
 Waits for_unprobed_containers(const Draft& draft);
 Waits for_unprobed_resources(const Draft& draft);
 Waits for_restarted_nodes(const Draft& draft);
-/// The probes that for_restarted_nodes() waits for.
+Indices probes_of_restarted_nodes(const Draft& draft);
+/// Those of them that for_restarted_nodes() waits for.
 Indices probes_after_restart(const Draft& draft);
 
 // unseen_nodes.cpp

@@ -52,10 +52,10 @@ Uncertainty find_uncertainty(const Draft& draft) {
     }
   }
   found.changes = draft.own_operations([&](const GraphAction& action) {
-    // The graph already orders a start after the probes of its own resource.
-    const Task subject = subject_of(action);
-    return changes_state(subject) && !is_of_connection(action) &&
-           !(subject == Task::start && awaiting.contains(action.resource));
+    // The graph already orders a start after the probes of its own resource, but not its
+    // announcement.
+    return changes_state(subject_of(action)) && !is_of_connection(action) &&
+           !(action.task == Task::start && awaiting.contains(action.resource));
   });
   return found;
 }
@@ -145,13 +145,17 @@ Waits for_unprobed_resources(const Draft& draft) {
   return waits;
 }
 
-Indices probes_after_restart(const Draft& draft) {
+Indices probes_of_restarted_nodes(const Draft& draft) {
   const std::set<std::string>& nodes = draft.situation().restarted;
   if (nodes.empty()) {
     return {};
   }
-  Indices probes = draft.operations(
+  return draft.operations(
       [&](const GraphAction& action) { return is_probe(action) && nodes.contains(action.node); });
+}
+
+Indices probes_after_restart(const Draft& draft) {
+  Indices probes = probes_of_restarted_nodes(draft);
   std::erase_if(probes, [&](std::size_t index) {
     // With on-fail=standby, the failure that a probe restores concerns all sets.
     if (draft.is_left_out(index)) {

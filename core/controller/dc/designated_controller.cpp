@@ -513,7 +513,7 @@ Transition* DesignatedController::install(Result<planner::Plan> made) {
     transition.abort();
     return &transition;
   }
-  note_probed(transition.plan().probing);
+  note_probed(transition.plan());
   own.announcements.skip_repeated(transition);
   own.logged = false;
   own.setbacks.restart();
@@ -521,14 +521,16 @@ Transition* DesignatedController::install(Result<planner::Plan> made) {
   return &transition;
 }
 
-/// The other nodes have been probed since their restart.
-void DesignatedController::note_probed(const std::set<std::string>& probing) {
+/// A restarted node has been probed when a plan has no further probe for it.
+void DesignatedController::note_probed(const planner::Plan& plan) {
   Term& own = *term_;
-  own.is_provisional = !probing.empty();
-  std::erase_if(own.unprobed_remotes,
-                [&](const std::string& name) { return !probing.contains(name); });
+  own.is_provisional = !plan.probing.empty();
+  const auto is_probed = [&](const std::string& name) {
+    return !plan.probing.contains(name) && !plan.probed_later.contains(name);
+  };
+  std::erase_if(own.unprobed_remotes, is_probed);
   for (const auto& [id, member] : node_.nodes().members()) {
-    if (!probing.contains(member.name)) {
+    if (is_probed(member.name)) {
       own.probed[id] = member.session;
     }
   }

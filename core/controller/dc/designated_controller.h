@@ -157,7 +157,7 @@ class DesignatedController {
   void plan(bool alone);
   Transition* install(Result<planner::Plan> made);
   void take_background_plan(bool alone);
-  void note_probed(const std::set<std::string>& probing);
+  void note_probed(const planner::Plan& plan);
   bool continues_probes();
   void dispatch(Transition::Only only);
   void add_action(const Transition& transition, Transition::Dispatch next, RunActions& run);

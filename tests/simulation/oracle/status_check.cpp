@@ -144,17 +144,17 @@ class Exceptions {
                               std::ranges::any_of(display_.facts, holds_it);
     const bool is_kept = !configuration_.primitives.contains(id) &&
                          world_.so_far.sets("stop-removed-resources=false");
-    // As in Pacemaker, an instance is not monitored while its promotion is blocked.
+    const std::string blocked =
+        join(world_.node(*partition_.members.begin()).controller()->info().blocked, " ");
+    // As in Pacemaker, an instance is not monitored while a change of its role is blocked.
     const bool may_be_unmonitored = world_.so_far.sets("service-crash") &&
                                     world_.plans.last() != nullptr &&
-                                    world_.plans.last()->has_blocked;
+                                    (world_.plans.last()->has_blocked || !blocked.empty());
     // With the history that 0.1.0 records, a failure can expire before its recovery has begun.
     const bool may_forget = world_.so_far.sets("failure-timeout") &&
                             std::ranges::any_of(world_.nodes, [](const Node& node) {
                               return node.daemon && node.daemon->level() == 0;
                             });
-    const std::string blocked =
-        join(world_.node(*partition_.members.begin()).controller()->info().blocked, " ");
     const bool may_migrate =
         blocked.find(formatted("live migration of {} from", id)) != std::string::npos;
     const Exception frozen = configuration_.primitives.contains(id)
