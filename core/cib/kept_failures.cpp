@@ -166,16 +166,20 @@ bool restore_failure(Document& document, const std::string& node, const std::str
   history.remove_attribute(kKeptFailure);
   const pugi::xml_node probe = last_action_of(history);
   const int rc = probe.attribute("rc-code").as_int(model::kOcfUnknown);
+  const bool has_state =
+      rc == model::kOcfOk || rc == model::kOcfNotRunning || rc == model::kOcfRunningPromoted;
+  // The probe after a failed start or stop often fails too, and must not end its on-fail policy.
+  const bool is_recovered = kept.first_child().attribute("call-id").as_int() == 0;
   // A probe that has run disproves that the agent is missing.
   if (kept.first_child().name() != std::string_view("lrm_rsc_op") ||
-      kept.first_child().attribute("op-status").as_int() == model::kOpNotInstalled ||
-      (rc != model::kOcfOk && rc != model::kOcfNotRunning && rc != model::kOcfRunningPromoted)) {
+      kept.first_child().attribute("op-status").as_int() == model::kOpNotInstalled || !probe ||
+      (is_recovered && !has_state)) {
     return false;
   }
   history.remove_child(failure_entry_of(history));
   const pugi::xml_node failure = history.append_copy(kept.first_child());
   const long long call = probe.attribute("call-id").as_llong();
-  if (failure.attribute("call-id").as_int() != 0) {
+  if (!is_recovered) {
     failure.attribute("call-id") = call;
     probe.attribute("call-id") = call - 1;
   } else {

@@ -27,8 +27,8 @@ void keep_failures(Document& document, const std::string& node, const Failures& 
 bool has_kept_failure(const Document& document, const std::string& node,
                       const std::string& resource);
 /// Call it after a probe was recorded. A failure that was not recovered becomes the latest entry
-/// again, and any other the earliest. A probe that has failed itself replaces it. Returns whether
-/// the history has changed.
+/// again, and any other the earliest. A probe that has failed itself replaces only a recovered
+/// failure. Returns whether the history has changed.
 bool restore_failure(Document& document, const std::string& node, const std::string& resource);
 
 /// By resource: the exit code that its recurring monitor expects, if that has run since the last

@@ -179,10 +179,11 @@ class Exceptions {
     const Node& remote = world_.node(node_id(fact.node));
     const bool tolerates_loss = !remote.daemon && (world_.so_far.sets("on-fail=block") ||
                                                    world_.so_far.sets("on-fail=ignore"));
-    // Without fencing, the cluster assumes that a lost node runs nothing.
+    // Without fencing, or without startup fencing, the cluster assumes that the node runs nothing.
     const bool is_unconnected =
         is_true && !display_.facts.contains({fact.node}) &&
-        (fact.resource.empty() || !has_fencing(world_.scenario)) &&
+        (fact.resource.empty() || !has_fencing(world_.scenario) ||
+         world_.so_far.sets("startup-fencing=false")) &&
         (is_hindered(remote.name) ||
          may_stay_offline(world_, configuration_, partition_.members, remote.id));
     // A survivor of fabric fencing is connected, and is unfenced only when a resource requires it.
