@@ -60,10 +60,21 @@ pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
 
 /// A monitor or a reload that fails or is pending leaves the role as it was. Both are then recorded
 /// as monitors, and the mark was set before one replaced the entry of a promotion.
-bool may_be_promoted(const pugi::xml_node& history) {
+bool is_marked_or_found_promoted(const pugi::xml_node& history) {
   const int latest_rc = latest_operation_of(history).attribute("rc-code").as_int();
-  if (history.attribute(kMayBePromoted) || latest_rc == model::kOcfRunningPromoted ||
-      latest_rc == model::kOcfFailedPromoted || latest_rc == model::kOcfDegradedPromoted) {
+  return history.attribute(kMayBePromoted) || latest_rc == model::kOcfRunningPromoted ||
+         latest_rc == model::kOcfFailedPromoted || latest_rc == model::kOcfDegradedPromoted;
+}
+
+bool is_stuck_unpromoted(const pugi::xml_node& history) {
+  const pugi::xml_node last = last_action_of(history);
+  return value_of(last, "operation") == "stop" &&
+         last.attribute("op-status").as_int() != model::kOpPending &&
+         !is_marked_or_found_promoted(history);
+}
+
+bool may_be_promoted(const pugi::xml_node& history) {
+  if (is_marked_or_found_promoted(history)) {
     return true;
   }
   const pugi::xml_node last = last_action_of(history);
@@ -81,7 +92,8 @@ ActiveResource active_resource(std::string_view node, const pugi::xml_node& hist
                     .provider = std::string(value_of(history, "provider")),
                     .type = std::string(value_of(history, "type"))},
           .is_unprobed = !history.attribute(kUnprobed).empty(),
-          .may_be_promoted = may_be_promoted(history)};
+          .may_be_promoted = may_be_promoted(history),
+          .is_stuck_unpromoted = is_stuck_unpromoted(history)};
 }
 
 bool is_connection(const pugi::xml_node& history) {

@@ -41,6 +41,8 @@ struct ActiveResource {
   model::AgentName agent{};     ///< may be empty
   bool is_unprobed = false;     ///< see mark_unprobed()
   bool may_be_promoted = true;  ///< false only if its history rules that out
+  /// Its last action is a failed stop, and the scheduler reads it as unpromoted.
+  bool is_stuck_unpromoted = false;
 };
 /// The resources that may be active on `node`, or on any node if it is empty. Connection resources
 /// are left out, because no agent runs them.

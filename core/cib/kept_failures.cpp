@@ -81,6 +81,18 @@ void add_recovery(pugi::xml_node history, const pugi::xml_node& failure, pugi::x
   write_stop(stop);
 }
 
+/// A probe reports a generic error while the last action has not succeeded. That is the same
+/// failure, so the status shows it only once.
+void record_as_active(pugi::xml_node probe) {
+  if (probe.attribute("rc-code").as_int() == model::kOcfErrGeneric &&
+      probe.attribute("op-status").as_int() == 0) {
+    probe.remove_attribute("exit-reason");
+    set_attribute(probe, "rc-code", "0");
+    set_attribute(probe, "transition-magic",
+                  "0:0;" + std::string(value_of(probe, "transition-key")));
+  }
+}
+
 std::optional<int> monitored_role(const pugi::xml_node& history) {
   if (const pugi::xml_attribute kept = history.attribute(kKeptRole)) {
     return kept.as_int();
@@ -182,6 +194,7 @@ bool restore_failure(Document& document, const std::string& node, const std::str
   if (!is_recovered) {
     failure.attribute("call-id") = call;
     probe.attribute("call-id") = call - 1;
+    record_as_active(probe);
   } else {
     add_recovery(history, failure, probe);
   }

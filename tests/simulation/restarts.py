@@ -7,6 +7,7 @@ nothing. A restart comes at a random moment after a step, often while its action
 """
 import argparse
 import concurrent.futures
+import itertools
 import os
 import random
 import subprocess
@@ -36,6 +37,11 @@ def setup_of(draw: random.Random, seed: int, members: list[str]) -> tuple[list[s
     lines += [f"setup constraint location DB-clone rule role=Promoted score={5000 * (rank + 1)} #uname eq {node}"
               for rank, node in enumerate(draw.sample(members, len(members)))]
     lines += ["setup constraint location DB-clone avoids node11"] * (len(nodes) - len(members))
+    if draw.random() < 0.4:
+        resource, task = draw.choice([("DB", "promote"), ("DB", "demote"), *itertools.product(("A", "B", "DB"), ("start", "stop"))])
+        policy = "block" if task == "stop" else draw.choice(("block", "stop", "restart" if task == "start" else "block"))
+        lines += [f"setup resource op add {resource} {task} interval=0s timeout=20s on-fail={policy}",
+                  f"+30s {draw.choice(members)} agent-exit {task} 1 {resource} until healed"]
     return lines, ["A", "B", "C", "DB"], nodes
 
 

@@ -20,7 +20,11 @@ void Evidence::forget_history(const std::string& node) {
 }
 
 void Evidence::renew_history(const std::string& node, const std::vector<std::string>& started) {
-  std::vector<cib::ActiveResource> active = cib::active_resources(cib_.document(), node);
+  replace_history(node, cib::active_resources(cib_.document(), node), started);
+}
+
+void Evidence::replace_history(const std::string& node, std::vector<cib::ActiveResource> active,
+                               const std::vector<std::string>& started) {
   for (const std::string& resource : started) {
     active.push_back({.node = node, .resource = resource});
   }
@@ -38,7 +42,12 @@ void Evidence::continue_history(const std::string& node, const std::vector<std::
       recorded != nullptr ? *recorded : cib::counted_failures(cib_.document(), node);
   const cib::MonitoredRoles roles =
       recorded != nullptr ? cib::MonitoredRoles() : cib::monitored_roles(cib_.document(), node);
-  renew_history(node, started);
+  std::vector<cib::ActiveResource> active = cib::active_resources(cib_.document(), node);
+  for (cib::ActiveResource& each : active) {
+    // The probe after a failed stop shows no role. A doubt would demote the healthy instance.
+    each.may_be_promoted = each.may_be_promoted && !each.is_stuck_unpromoted;
+  }
+  replace_history(node, std::move(active), started);
   cib::keep_failures(cib_.document(), node, failures);
   cib::keep_roles(cib_.document(), node, roles);
 }

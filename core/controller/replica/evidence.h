@@ -43,6 +43,8 @@ class Evidence {
   void prepare_level(int level);
 
  private:
+  void replace_history(const std::string& node, std::vector<cib::ActiveResource> active,
+                       const std::vector<std::string>& started);
   void mark_unprobed(const std::vector<cib::ActiveResource>& resources, cib::Erasure erasure);
 
   ReplicatedCib& cib_;
