@@ -60,21 +60,21 @@ pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
 
 /// A monitor or a reload that fails or is pending leaves the role as it was. Both are then recorded
 /// as monitors, and the mark was set before one replaced the entry of a promotion.
-bool is_marked_or_found_promoted(const pugi::xml_node& history) {
-  const int latest_rc = latest_operation_of(history).attribute("rc-code").as_int();
-  return history.attribute(kMayBePromoted) || latest_rc == model::kOcfRunningPromoted ||
-         latest_rc == model::kOcfFailedPromoted || latest_rc == model::kOcfDegradedPromoted;
+bool shows_promoted(const pugi::xml_node& entry) {
+  const int rc = entry.attribute("rc-code").as_int();
+  return rc == model::kOcfRunningPromoted || rc == model::kOcfFailedPromoted ||
+         rc == model::kOcfDegradedPromoted;
 }
 
 bool is_stuck_unpromoted(const pugi::xml_node& history) {
   const pugi::xml_node last = last_action_of(history);
   return value_of(last, "operation") == "stop" &&
          last.attribute("op-status").as_int() != model::kOpPending &&
-         !is_marked_or_found_promoted(history);
+         !history.attribute(kMayBePromoted) && !history.find_child(shows_promoted);
 }
 
 bool may_be_promoted(const pugi::xml_node& history) {
-  if (is_marked_or_found_promoted(history)) {
+  if (history.attribute(kMayBePromoted) || shows_promoted(latest_operation_of(history))) {
     return true;
   }
   const pugi::xml_node last = last_action_of(history);

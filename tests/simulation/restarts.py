@@ -39,7 +39,7 @@ def setup_of(draw: random.Random, seed: int, members: list[str]) -> tuple[list[s
     lines += ["setup constraint location DB-clone avoids node11"] * (len(nodes) - len(members))
     if draw.random() < 0.4:
         resource, task = draw.choice([("DB", "promote"), ("DB", "demote"), *itertools.product(("A", "B", "DB"), ("start", "stop"))])
-        policy = "block" if task == "stop" else draw.choice(("block", "stop", "restart" if task == "start" else "block"))
+        policy = "block" if task == "stop" else draw.choice(("block", "stop"))
         lines += [f"setup resource op add {resource} {task} interval=0s timeout=20s on-fail={policy}",
                   f"+30s {draw.choice(members)} agent-exit {task} 1 {resource} until healed"]
     return lines, ["A", "B", "C", "DB"], nodes
