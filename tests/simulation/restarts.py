@@ -17,6 +17,7 @@ import tempfile
 SETTLE_MS = 150_000
 # The state of a cluster is not resumed in another ring. A restart therefore comes after the ring has changed.
 RING_CHANGE_MS = 45_000
+ROLE_CHANGES = ("start", "promote", "demote")
 Outcome = dict[str, int]
 
 
@@ -38,8 +39,9 @@ def setup_of(draw: random.Random, seed: int, members: list[str]) -> tuple[list[s
               for rank, node in enumerate(draw.sample(members, len(members)))]
     lines += ["setup constraint location DB-clone avoids node11"] * (len(nodes) - len(members))
     if draw.random() < 0.4:
-        resource, task = draw.choice([("DB", "promote"), ("DB", "demote"), *itertools.product(("A", "B", "DB"), ("start", "stop"))])
-        policy = "block" if task == "stop" else draw.choice(("block", "stop"))
+        # A failed stop of DB is missing: a probe just before it finds the instance demoted, which the history does not show.
+        resource, task = draw.choice([*itertools.product(("A", "B"), ("start", "stop")), *itertools.product(("DB",), ROLE_CHANGES)])
+        policy = "block" if task in ("stop", "demote") else draw.choice(("block", "stop"))
         lines += [f"setup resource op add {resource} {task} interval=0s timeout=20s on-fail={policy}",
                   f"+30s {draw.choice(members)} agent-exit {task} 1 {resource} until healed"]
     return lines, ["A", "B", "C", "DB"], nodes
