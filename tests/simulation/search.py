@@ -9,6 +9,7 @@ is 0 if all violations are explained and no checked share has fallen, 1 if not, 
 import argparse
 import collections
 import concurrent.futures
+import functools
 import os
 import pathlib
 import re
@@ -73,14 +74,14 @@ def with_promotion_scores(text):
     return to_text(cib)
 
 
-def after_abort(text, answer):
-    """The CIB after the transition, which Pacemaker aborts when a demotion changes a promotion score."""
+def after_abort(text, answer, cause):
+    """The CIB after the transition, which Pacemaker aborts when that action, a demotion or a stop, changes a promotion score."""
     steps = [match.groups() for match in CHANGE.finditer(answer.printed)]
-    tasks = [task for _, task, _ in steps]
-    if "demote" not in tasks or set(tasks[:tasks.index("demote")]) - {"stop"}:
+    end = next((index for index, (resource, task, _) in enumerate(steps) if task == cause and resource.startswith("DB")), None)
+    if end is None or any(task != "stop" for _, task, _ in steps[:end]):
         return answer.after
     cib = ET.fromstring(text)
-    for resource, task, node in steps[:tasks.index("demote") + 1]:
+    for resource, task, node in steps[:end + 1]:
         history = cib.find(f".//node_state[@uname='{node}']//lrm_resource[@id='{resource}']")
         if history is None or (last := history.find(f"lrm_rsc_op[@id='{resource}_last_0']")) is None:
             return answer.after
@@ -102,7 +103,8 @@ def never_ends(scheduler, text):
                 return False
             text = with_promotion_scores(successor(text, answer))
         return True
-    return goes_on(lambda _, answer: answer.after, text) or goes_on(after_abort, text)
+    return goes_on(lambda _, answer: answer.after, text) or any(
+        goes_on(functools.partial(after_abort, cause=cause), text) for cause in ("demote", "stop"))
 
 
 def as_read_by_pacemaker(cib):
