@@ -105,9 +105,13 @@ class Exceptions {
   Exception to(const Fact& fact, bool is_true) const {
     const NodeId id = node_id(fact.node);
     const Exception of_node = id >= kGuestNode && world_.exists(id) ? to_remote(fact, is_true) : "";
+    // As in Pacemaker, no node is fenced while no resource is managed.
+    const bool manages_nothing = std::ranges::none_of(
+        configuration_.primitives,
+        [this](const auto& each) { return configuration_.manages(each.first); });
     // Only a recovery ends these two states, which the status marks as uncertain.
     const bool may_stay_unclean =
-        !partition_.obstacle.empty() && display_.unclean.contains(fact.node);
+        (!partition_.obstacle.empty() || manages_nothing) && display_.unclean.contains(fact.node);
     return first_of({{!of_node.empty(), of_node},
                      {may_stay_unclean, "the node is shown as unclean, and cannot recover"},
                      {true, fact.resource.empty() ? "" : to_resource(fact)}});
