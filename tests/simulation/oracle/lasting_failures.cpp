@@ -64,7 +64,11 @@ void LastingFailures::on_action(const Node& node, const model::ActionRequest& re
 
 void LastingFailures::on_failure(const model::ResourceEvent& result) {
   // The connection to a guest has no agent, and its failed start bans it like any other resource.
-  const bool stays_banned = !container_of(node_id(result.resource)).empty();
+  // Until 0.4.0, so does that to a remote node if the daemons restart before they lift the ban.
+  const NodeId connected = node_id(result.resource);
+  const bool stays_banned = !container_of(connected).empty() ||
+                            (connected >= kFirstRemoteNode && world_.scenario.has("old-level") &&
+                             world_.scenario.sets("restart"));
   if (result.task == "start" && stays_banned && !world_.scenario.has("failure-timeout")) {
     add_lasting(result.resource, world_.loop.now());
   }
