@@ -81,7 +81,7 @@ FormerRelations::Snapshot DesignatedController::relations_before_change() const 
 
 void DesignatedController::relations_may_differ(const FormerRelations::Snapshot& before) {
   if (before) {
-    former_relations_.after_change(before, node_.cib(), node_.in_flight());
+    former_relations_.after_change(before, node_.cib(), node_.in_flight(), owed_.all());
   }
 }
 

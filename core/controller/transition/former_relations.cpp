@@ -2,6 +2,7 @@
 #include "core/controller/transition/former_relations.h"
 
 #include <algorithm>
+#include <set>
 
 namespace mainstay::controller {
 
@@ -13,8 +14,15 @@ FormerRelations::Snapshot FormerRelations::before_change(const cib::Document& do
 }
 
 void FormerRelations::after_change(const Snapshot& before, const cib::Document& document,
-                                   const InFlight& in_flight) {
-  std::erase_if(by_key_, [&](const auto& entry) { return !in_flight.contains(entry.first); });
+                                   const InFlight& in_flight,
+                                   const std::vector<DispatchedAction>& owed) {
+  std::set<std::string> owed_keys;
+  for (const DispatchedAction& notification : owed) {
+    owed_keys.insert(notification.key);
+  }
+  std::erase_if(by_key_, [&](const auto& entry) {
+    return !in_flight.contains(entry.first) && !owed_keys.contains(entry.first);
+  });
   if (!before || *before == cib::Relations(document)) {
     return;
   }
@@ -22,6 +30,9 @@ void FormerRelations::after_change(const Snapshot& before, const cib::Document& 
     if (is_orderable(action.task)) {
       by_key_.try_emplace(key, before);
     }
+  }
+  for (const std::string& key : owed_keys) {
+    by_key_.try_emplace(key, before);
   }
 }
 

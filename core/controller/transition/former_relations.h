@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "core/cib/relations.h"
 #include "core/controller/replica/actions.h"
@@ -19,10 +20,11 @@ class FormerRelations {
 
   /// Call it before the configuration changes. The result is null if no action can be affected.
   static Snapshot before_change(const cib::Document& document, const InFlight& in_flight);
+  /// An `owed` notification belongs to the action that it reports.
   void after_change(const Snapshot& before, const cib::Document& document,
-                    const InFlight& in_flight);
+                    const InFlight& in_flight, const std::vector<DispatchedAction>& owed);
 
-  /// Null if the action in flight with that key began under the present relations.
+  /// Null if the action with that key began under the present relations.
   Snapshot of(const std::string& key) const;
 
  private:

@@ -74,7 +74,8 @@ class Requirements {
          {std::ranges::any_of(related, [this](const auto& each) { return awaits_stops(each); }),
           kBlockedStop},
          {is_locked || may_stay_locked, "a node may hold a shutdown lock"},
-         {has_unrecoverable_guest(), "a container has failed in maintenance"}});
+         {has_unrecoverable_guest(), "a container has failed in maintenance"},
+         {awaits_unseen_node(), "an unseen node is in maintenance"}});
   }
 
  private:
@@ -109,6 +110,16 @@ class Requirements {
     });
     return !resource.has("target-role=Unpromoted") && !resource.has("promoted-max=0") &&
            !resource.has("promoted-node-max=0") && !narrowed(id, "promote", nodes).empty();
+  }
+
+  /// A node in maintenance is not fenced. If only its corosync runs when the cluster starts, it may
+  /// run any resource, and the starts wait for its probes.
+  bool awaits_unseen_node() const {
+    return world_.so_far.sets("--all") && world_.so_far.sets("stop") &&
+           std::ranges::any_of(world_.corosync.nodelist(), [this](NodeId id) {
+             return !members_.contains(id) && world_.corosync.is_running(id) &&
+                    configuration_.node_has(id, "maintenance");
+           });
   }
 
   /// As in Pacemaker, all starts wait for the fencing of a guest whose container has failed in

@@ -50,7 +50,7 @@ class Planning : public ::testing::Test {
     cib_.epoch = static_cast<int>(replica_.document().version().epoch) + 1;
     const auto before = FormerRelations::before_change(replica_.document(), replica_.in_flight());
     ASSERT_TRUE(replica_.apply(SwapCib{.xml = cib_.xml(), .origin = {}}, {}));
-    former_.after_change(before, replica_.document(), replica_.in_flight());
+    former_.after_change(before, replica_.document(), replica_.in_flight(), {});
   }
   void set(const std::string& node, const std::string& name, const std::string& value) {
     replica_.apply(NodeAttribute{node, name, value});
