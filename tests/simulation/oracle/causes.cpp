@@ -140,7 +140,12 @@ void Causes::on_command(Node& node, const Args& args) {
     // The watchdog of a remote node expires if no daemon reconnects in time.
     const bool starves_watchdog =
         has_watchdog(world_.scenario) && !world_.remotes.empty() && args.back() == "--all";
-    if (starves_watchdog) {
+    // 0.1.0 shuts down for a restart. As in Pacemaker, a node that leaves unmanaged resources
+    // behind is fenced when they are managed again.
+    const bool leaves_resources = node.daemon && node.daemon->level() == 0 &&
+                                  !world_.plans.configurations().empty() &&
+                                  !world_.plans.configurations().back().manages_everything();
+    if (starves_watchdog || leaves_resources) {
       world_.oracle.on_fault(Duration{0});
     }
     // 0.3.0 acts on the dependents of a resource before its probe on a remote node has ended.
