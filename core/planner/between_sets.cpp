@@ -64,6 +64,46 @@ ByNode changing_connections(const Draft& draft) {
   return found;
 }
 
+/// By target node: the stops and demotions of each set that only moves or restarts healthy
+/// resources.
+ByNode stops_before_moves(const Draft& draft) {
+  using Verb = model::Decision::Verb;
+  std::map<std::string_view, const model::Decision*> decisions;
+  for (const model::Decision& decision : draft.decisions()) {
+    decisions.emplace(decision.subject, &decision);
+  }
+  struct Moves {
+    Indices withdrawals;
+    std::set<std::string> targets;
+    bool is_urgent = false;
+  };
+  std::map<std::string, Moves> by_set;
+  for (const std::size_t index : draft.own_operations(
+           [](const GraphAction& action) { return is_withdrawal(subject_of(action)); })) {
+    const GraphAction& action = draft[index];
+    Moves& moves = by_set[draft.set_of(index)];
+    moves.withdrawals.push_back(index);
+    const auto found =
+        decisions.find(decisions.contains(action.label) ? action.label : action.resource);
+    if (found == decisions.end()) {
+      continue;
+    }
+    const model::Decision& decision = *found->second;
+    moves.is_urgent =
+        moves.is_urgent || decision.verb == Verb::recover || decision.verb == Verb::stop;
+    if (decision.verb == Verb::move) {
+      moves.targets.insert(decision.to);
+    }
+  }
+  ByNode stops;
+  for (const auto& [set, moves] : by_set) {
+    for (const std::string& target : moves.is_urgent ? std::set<std::string>() : moves.targets) {
+      append(stops[target], moves.withdrawals);
+    }
+  }
+  return stops;
+}
+
 }  // namespace
 
 /// The scheduler counts a start only if the history has it, and takes a pending stop for complete.
@@ -88,7 +128,11 @@ Waits for_capacity(const Draft& draft) {
     arrivals[action.task == Task::start ? action.node : migration_target(action)].push_back(index);
   }
   Waits waits;
-  add_waits(waits, arrivals, by_node(draft, uncounted), "the capacity of the node is limited");
+  const ByNode changing = by_node(draft, uncounted);
+  add_waits(waits, arrivals, changing, "the capacity of the node is limited");
+  // The next plan could place a stopped resource elsewhere, and two sets would displace each other
+  // without end.
+  add_waits(waits, stops_before_moves(draft), changing, "the capacity of its next node is limited");
   return waits;
 }
 

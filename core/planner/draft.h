@@ -42,6 +42,7 @@ class Draft {
         const Schedule& schedule);
 
   const cib::Document& document() const { return document_; }
+  const std::vector<model::Decision>& decisions() const { return plan_.graph.decisions; }
   const Situation& situation() const { return situation_; }
   const Schedule& schedule() const { return schedule_; }
   const cib::Relations& relations() const { return *plan_.relations; }
