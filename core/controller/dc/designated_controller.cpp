@@ -419,16 +419,16 @@ void DesignatedController::await_probes(const std::string& remote) {
 
 planner::Situation DesignatedController::situation(bool alone) {
   Term& own = *term_;
-  planner::Situation known{
-      .unfinished = own.transitions.hand_over(node_.in_flight(), owed_, former_relations_),
-      .without_executor = nodes_without_executor(node_, alone),
-      .returning = returning_nodes(node_),
-      .is_restart_likely = own.pauses,
-      .restarted = own.unprobed_remotes,
-      .unseen_hosts = unseen_hosts(node_),
-      .has_uncertain_remotes = holds_starts_,
-      .fencings = fencer_.state_for_plan(),
-      .migrations = migrations_};
+  planner::Situation known{.unfinished = own.transitions.hand_over(
+                               node_.in_flight(), owed_, former_relations_, returning_nodes(node_)),
+                           .without_executor = nodes_without_executor(node_, alone),
+                           .returning = returning_nodes(node_),
+                           .is_restart_likely = own.pauses,
+                           .restarted = own.unprobed_remotes,
+                           .unseen_hosts = unseen_hosts(node_),
+                           .has_uncertain_remotes = holds_starts_,
+                           .fencings = fencer_.state_for_plan(),
+                           .migrations = migrations_};
   for (const auto& [id, member] : node_.nodes().members()) {
     const bool has_inherited = node_.nodes().has_restarted(id) || !node_.place().was_in_cluster();
     if (has_inherited && own.probed[id] != member.session) {

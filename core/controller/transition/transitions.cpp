@@ -33,7 +33,8 @@ const Transition* Transitions::maker_of(const std::string& key) const {
 
 std::vector<planner::Unfinished> Transitions::hand_over(const InFlight& in_flight,
                                                         const OwedNotifications& owed,
-                                                        const FormerRelations& former) {
+                                                        const FormerRelations& former,
+                                                        const std::set<std::string>& away) {
   std::vector<planner::Unfinished> unfinished;
   std::set<const Transition*> needed;
   const auto add = [&](const DispatchedAction& action, bool is_in_flight) {
@@ -59,6 +60,15 @@ std::vector<planner::Unfinished> Transitions::hand_over(const InFlight& in_fligh
                                 transition.plan().relations});
         });
     transition.retire();
+  }
+  // These are sent together with the first actions of the next plan.
+  std::set<std::string> due;
+  for (DispatchedAction& notification : owed.due(
+           in_flight, [&](const DispatchedAction& each) { return away.contains(each.node); })) {
+    due.insert(std::move(notification.key));
+  }
+  for (planner::Unfinished& each : unfinished) {
+    each.is_in_flight = each.is_in_flight || due.contains(each.key);
   }
   all_.remove_if([&](const Transition& each) { return each.ended() && !needed.contains(&each); });
   has_newest_ = false;

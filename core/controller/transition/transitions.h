@@ -4,6 +4,7 @@
 #pragma once
 
 #include <list>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,10 +17,12 @@ namespace mainstay::controller {
 class Transitions {
  public:
   /// Call it before the scheduler runs. It returns the work that the next plan must leave alone,
-  /// and drops the transitions that have none.
+  /// and drops the transitions that have none. The nodes that are `away` receive no notification
+  /// now.
   std::vector<planner::Unfinished> hand_over(const InFlight& in_flight,
                                              const OwedNotifications& owed,
-                                             const FormerRelations& former);
+                                             const FormerRelations& former,
+                                             const std::set<std::string>& away = {});
   Transition& add(Transition transition);
   /// Null between hand_over() and add().
   const Transition* newest() const { return has_newest_ ? &all_.front() : nullptr; }
