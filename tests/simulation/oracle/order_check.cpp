@@ -71,11 +71,15 @@ void check_running(World& world, const Action& action, Checks& checks) {
     if (running.plan == nullptr || running.plan->time > action.plan->time) {
       continue;
     }
-    const auto add = [&](bool awaits_all) {
+    const auto add = [&](bool awaits_all, bool is_only_serialized = false) {
+      // A node that has lost corosync stops at once, without regard to the cluster's last actions.
+      const bool is_hidden =
+          !can_await(world, action, running.node) ||
+          (is_only_serialized && running.plan != action.plan && world.node(action.node).is_alone());
       checks.push_back({"order", action.resource,
                         formatted("the {} begins during the {}", action.text(), running.text()),
                         first_of({{running.plan->ignores_orderings, kLoop},
-                                  {!can_await(world, action, running.node), kHidden},
+                                  {is_hidden, kHidden},
                                   {!awaits_all, kCloneMin}}),
                         running.plan == action.plan ? action.plan : nullptr});
     };
@@ -86,7 +90,8 @@ void check_running(World& world, const Action& action, Checks& checks) {
       for (const Ordering& ordering : plan->configuration->orderings) {
         if (puts_before(ordering, running, action) || (ordering.kind == Ordering::Kind::serialize &&
                                                        puts_before(ordering, action, running))) {
-          add(awaits_all_instances(*plan->configuration, ordering));
+          add(awaits_all_instances(*plan->configuration, ordering),
+              ordering.kind == Ordering::Kind::serialize);
         }
       }
     }
