@@ -77,7 +77,8 @@ std::set<std::string> nodes_without_executor(const Context& node, bool alone) {
     }
   }
   for (const auto& [name, remote] : replica.remotes().all()) {
-    if (!may_use(replica, remote, true) && replica.remotes().is_unmanaged(name)) {
+    if (!may_use(replica, remote, true) &&
+        (replica.remotes().is_unmanaged(name) || cib::is_in_maintenance(node.cib(), remote.host))) {
       names.insert(name);  // The host of this guest has left in maintenance.
     }
   }

@@ -148,19 +148,17 @@ class Exceptions {
                               std::ranges::any_of(display_.facts, holds_it);
     const bool is_kept = !configuration_.primitives.contains(id) &&
                          world_.so_far.sets("stop-removed-resources=false");
-    const std::string blocked =
-        join(world_.node(*partition_.members.begin()).controller()->info().blocked, " ");
+    const bool is_blocked =
+        !world_.node(*partition_.members.begin()).controller()->info().blocked.empty();
     // As in Pacemaker, an instance is not monitored while a change of its role is blocked.
     const bool may_be_unmonitored = world_.so_far.sets("service-crash") &&
                                     world_.plans.last() != nullptr &&
-                                    (world_.plans.last()->has_blocked || !blocked.empty());
+                                    (world_.plans.last()->has_blocked || is_blocked);
     // With the history that 0.1.0 records, a failure can expire before its recovery has begun.
     const bool may_forget = world_.so_far.sets("failure-timeout") &&
                             std::ranges::any_of(world_.nodes, [](const Node& node) {
                               return node.daemon && node.daemon->level() == 0;
                             });
-    const bool may_migrate =
-        blocked.find(formatted("live migration of {} from", id)) != std::string::npos;
     const Exception frozen = configuration_.primitives.contains(id)
                                  ? freeze_of(world_, configuration_, partition_.members, id)
                                  : Exception();
@@ -168,8 +166,6 @@ class Exceptions {
     const bool awaits_stops = spans_nodes && frozen == kBlockedStop;
     return first_of({{is_unmanaged, "the resource is unmanaged"},
                      {awaits_stops, kBlockedStop},
-                     {!partition_.is_repaired && may_migrate,
-                      "the source of a live migration is shown as unreachable"},
                      {is_kept, "stop-removed-resources=false"},
                      {may_forget, "failure-timeout, with 0.1.0"},
                      {may_be_unmonitored, "a service has crashed, and an action is blocked"},
