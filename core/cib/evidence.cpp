@@ -58,8 +58,6 @@ pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
   return latest;
 }
 
-/// A monitor or a reload that fails or is pending leaves the role as it was. Both are then recorded
-/// as monitors, and the mark was set before one replaced the entry of a promotion.
 bool shows_promoted(const pugi::xml_node& entry) {
   const int rc = entry.attribute("rc-code").as_int();
   return rc == model::kOcfRunningPromoted || rc == model::kOcfFailedPromoted ||
@@ -73,6 +71,8 @@ bool is_stuck_unpromoted(const pugi::xml_node& history) {
          !history.attribute(kMayBePromoted) && !history.find_child(shows_promoted);
 }
 
+/// A monitor or a reload that fails or is pending leaves the role as it was. Both are then recorded
+/// as monitors, and the mark was set before one replaced the entry of a promotion.
 bool may_be_promoted(const pugi::xml_node& history) {
   if (history.attribute(kMayBePromoted) || shows_promoted(latest_operation_of(history))) {
     return true;
