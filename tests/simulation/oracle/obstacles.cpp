@@ -32,11 +32,12 @@ bool awaits_confirmation(World& world) {
   return false;
 }
 
-/// As in Pacemaker, clone-min blocks a stop that is ordered after the stop of the clone.
+/// As in Pacemaker, clone-min blocks a stop that is ordered after the stop or demotion of the
+/// clone.
 bool has_blocked_shutdown(const World& world) {
   const Plan* plan = world.plans.last();
   const auto follows_stop = [plan](const Ordering& ordering) {
-    return ordering.first_action == "stop" &&
+    return (ordering.first_action == "stop" || ordering.first_action == "demote") &&
            plan->configuration->primitives.at(ordering.first).fewest_instances() > 0;
   };
   return plan != nullptr && plan->has_blocked &&
