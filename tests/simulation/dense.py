@@ -67,6 +67,19 @@ def lost_state(s):
     s.add_steps(steps, "on migrate_to ")
 
 
+def lost_target(s):
+    """The target of a live migration fails, and can boot again before the agent on the source ends."""
+    s.settings += ["allow-migrate=true"]
+    target = s.add_outsider()[0] if s.random.random() < 0.6 else "node2"
+    s.maybe_hide("A", target)
+    s.lines += ["setup constraint location A prefers node1=300",
+                f"+40000ms node1 agent-slow {s.random.randrange(8000, 22000)}ms A for 2000ms", "+0ms node1 resource ban A node1"]
+    fault = s.pick("partition" if target == "node2" else "unreachable", "power-loss", "daemon-hang")
+    s.add_steps([f"{target} {fault} for {s.pick(3000, 12000, 22000)}ms"], "on migrate_to ")
+    s.lines += s.some((0, 1, 1), lambda: f"+{s.random.randrange(5000, 20000)}ms {s.member()} " + s.pick(
+        "restart", "restart --all", "daemon-crash", "resource refresh", "power-loss for 20000ms", "partition for 20000ms"))
+
+
 def failed_action(s):
     """An agent fails briefly during a move or a reload. Actions are fast, so much happens within one second."""
     s.settings += ["allow-migrate=true", "reloadable=true"]
@@ -123,7 +136,7 @@ def outages(s):
         s.lines.append(f"+100000ms {s.member()} resource cleanup")
 
 
-FAMILIES = (lost_state, failed_action, overlapping_commands, outages)
+FAMILIES = (lost_state, lost_target, failed_action, overlapping_commands, outages)
 
 
 def scenario_of(seed):

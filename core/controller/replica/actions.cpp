@@ -20,6 +20,11 @@ bool leaves_pending_entry(const DispatchedAction& action) {
   return !is_probe(action) && (wanted == action.meta.end() || wanted->second != "false");
 }
 
+/// False after a timeout, which leaves the outcome unknown.
+bool has_agent_failed(const OperationResult& result) {
+  return result.status == model::OperationStatus::done && result.rc != model::kOcfOk;
+}
+
 }  // namespace
 
 bool Actions::has_any_on(const std::string& node) const {
@@ -75,6 +80,9 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
   }
   cib::record_operation(cib_.document(), record);
   evidence_.note_arrival(result.action);
+  if (!has_agent_failed(result)) {
+    evidence_.note_late_arrival(result.action);
+  }
   if (cib_.supports(Feature::outages)) {
     record_outage(result);
   }
@@ -145,21 +153,24 @@ void Actions::end(const OperationCancelled& cancelled) {
 }
 
 void Actions::drop_all_on(const std::string& node) {
-  std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == node; });
+  std::erase_if(in_flight_, [&](const auto& entry) {
+    if (entry.second.node != node) {
+      return false;
+    }
+    evidence_.note_late_arrival(entry.second);
+    return true;
+  });
 }
 
 /// The history may lack these actions, because of record-pending or a refresh.
 void Actions::abandon_all_on(const std::string& node) {
-  std::erase_if(in_flight_, [&](const auto& entry) {
-    const DispatchedAction& action = entry.second;
-    if (action.node != node) {
-      return false;
-    }
-    if (cib_.supports(Feature::lasting_evidence) && is_unrecorded(cib_.document(), action)) {
+  for (const auto& [key, action] : in_flight_) {
+    if (action.node == node && cib_.supports(Feature::lasting_evidence) &&
+        is_unrecorded(cib_.document(), action)) {
       cib::record_operation(cib_.document(), pending_record(action, cib_.level()));
     }
-    return true;
-  });
+  }
+  drop_all_on(node);
 }
 
 /// Monitors change nothing, so their results are not needed. The next session cancels those that

@@ -9,6 +9,13 @@
 #include "core/controller/replica/operation_records.h"
 
 namespace mainstay::controller {
+namespace {
+
+bool moves_resource(const DispatchedAction& action) {
+  return action.task == Task::migrate_to && !is_of_connection(action);
+}
+
+}  // namespace
 
 void Evidence::forget_history(const std::string& node) {
   if (cib_.supports(Feature::protected_history)) {
@@ -109,8 +116,16 @@ Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::st
 
 /// A target that is not a member is either marked already, or was fenced.
 void Evidence::note_arrival(const DispatchedAction& action) {
-  if (action.task == Task::migrate_to && cib_.supports(Feature::protected_history) &&
-      !is_of_connection(action) && accepts_actions_(migration_target(action))) {
+  if (moves_resource(action) && cib_.supports(Feature::protected_history) &&
+      accepts_actions_(migration_target(action))) {
+    cib::record_arrival(cib_.document(), record_of(action, cib_.level()));
+  }
+}
+
+/// The fencing of a target does not wait for the migration, so the target may have booted since.
+void Evidence::note_late_arrival(const DispatchedAction& action) {
+  if (moves_resource(action) && cib_.supports(Feature::resumed_state) &&
+      !accepts_actions_(migration_target(action))) {
     cib::record_arrival(cib_.document(), record_of(action, cib_.level()));
   }
 }

@@ -35,6 +35,8 @@ class Evidence {
   void clear_history(const DispatchedAction& action);
   /// Marks the target of a live migration. Does nothing for other actions.
   void note_arrival(const DispatchedAction& action);
+  /// Also marks a target that was fenced during the migration. It is then probed or fenced again.
+  void note_late_arrival(const DispatchedAction& action);
   /// Applies a client's edit. The history of the nodes that are not `online` is the only evidence
   /// of what they run, so it stays. The resources of `present` nodes are marked for a probe.
   Status edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
