@@ -37,6 +37,8 @@ RELATION = " (?:began before|begins before|begins during|is requested during|beg
 PAIR = re.compile(ACTION.format("then") + RELATION + ACTION.format("first"))
 CHANGE = re.compile(r"Resource action: +(\S+) +(start|stop|promote|demote|migrate_to|migrate_from) on (\S+)")
 
+BLOCKED_STOP = re.compile(r"\* (?:Stop|Demote) +(\S+) +\(.*?(\S+) \).*\(blocked\)")
+
 
 def vertices(graph, pair, end):
     """The actions of the graph that one end of a violated ordering names."""
@@ -163,12 +165,25 @@ def stays_stopped(cib, resource):
     return not has_started or (has_ended and running == 0)
 
 
+def is_blocked_by_clone_min(text, answers):
+    """Whether both schedulers block the same stops, and Pacemaker blocks none without clone-min."""
+    theirs, ours = (BLOCKED_STOP.findall(answer.printed) for answer in answers)
+    if not theirs or theirs != ours:
+        return False
+    cib = ET.fromstring(text)
+    for option in cib.iterfind(".//nvpair[@name='clone-min']"):
+        option.set("value", "0")
+    return not BLOCKED_STOP.search(Oracle(None)(to_text(cib)).printed)
+
+
 def explain_after_faults(programs, violation, cib):
     """The status may be untrue, so only what does not depend on it counts."""
     text = to_text(cib)
-    if all(answer.code > 0 and "Transition Summary:" in answer.printed and not CHANGE.search(answer.printed)
-           for answer in (Oracle(None)(text), simulate([programs.ours, "simulate"], text))):
+    answers = Oracle(None)(text), simulate([programs.ours, "simulate"], text)
+    if all(answer.code > 0 and "Transition Summary:" in answer.printed and not CHANGE.search(answer.printed) for answer in answers):
         return True, "Pacemaker's graph has the same loop"
+    if violation.startswith("# VIOLATION of recovery") and is_blocked_by_clone_min(text, answers):
+        return True, "clone-min blocks the same stop in Pacemaker"
     missing = re.search(r"(\S+) is active on no node", violation)
     if missing and stays_stopped(cib, missing[1]):
         return True, "Pacemaker does not run the resource with this configuration"

@@ -32,20 +32,6 @@ bool awaits_confirmation(World& world) {
   return false;
 }
 
-/// As in Pacemaker, clone-min blocks a stop that is ordered after the stop or demotion of the
-/// clone.
-bool has_blocked_shutdown(const World& world) {
-  const Plan* plan = world.plans.last();
-  const auto follows_stop = [plan](const Ordering& ordering) {
-    return (ordering.first_action == "stop" || ordering.first_action == "demote") &&
-           plan->configuration->primitives.at(ordering.first).fewest_instances() > 0;
-  };
-  return plan != nullptr && plan->has_blocked &&
-         std::ranges::any_of(plan->configuration->orderings, follows_stop) &&
-         std::ranges::any_of(world.nodes,
-                             [](const Node& node) { return node.daemon && !node.is_enabled(); });
-}
-
 bool has_disabled_device(const World& world) {
   const Plan* plan = world.plans.last();
   return plan != nullptr &&
@@ -153,8 +139,7 @@ Exception obstacle_of(World& world, const NodeSet& members) {
 
 Exception deadlock_of(World& world) {
   return first_of(
-      {{awaits_confirmation(world), "the fencing of a remote node requires a confirmation"},
-       {has_blocked_shutdown(world), "clone-min blocks a shutdown"}});
+      {{awaits_confirmation(world), "the fencing of a remote node requires a confirmation"}});
 }
 
 }  // namespace mainstay::simulation
