@@ -69,6 +69,25 @@ const RemoteDefinition* find_definition(const RemoteDefinitions& all, const std:
              : nullptr;
 }
 
+/// BUNDLE-ENGINE-NUMBER is the container of the replica BUNDLE-NUMBER.
+std::string replica_in(const RemoteDefinitions& all, std::string container) {
+  for (const std::string_view engine : {"-docker-", "-podman-", "-rkt-"}) {
+    if (const std::size_t at = container.rfind(engine); at != std::string::npos) {
+      container.replace(at, engine.size(), "-");
+      const RemoteDefinition* found = find_definition(all, container);
+      return found != nullptr && found->kind == RemoteDefinition::Kind::bundle ? container : "";
+    }
+  }
+  return {};
+}
+
+std::string container_of(const RemoteDefinitions& all, const std::string& node) {
+  const auto found = all.find(node);
+  return found != all.end() && found->second.kind == RemoteDefinition::Kind::guest
+             ? found->second.resource
+             : "";
+}
+
 void update_remote_state(Document& document, const std::string& node, std::string_view mark,
                          bool was_fenced) {
   pugi::xml_node state = node_state(TreeAccess::of(document), node);

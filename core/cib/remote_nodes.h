@@ -38,6 +38,10 @@ using RemoteDefinitions = std::map<std::string, RemoteDefinition>;
 RemoteDefinitions remote_definitions(const Document& document);
 /// The definition of that node, or of the bundle that it is a replica of; otherwise null.
 const RemoteDefinition* find_definition(const RemoteDefinitions& all, const std::string& node);
+/// The bundle replica that runs in this resource; empty if it is not the container of one.
+std::string replica_in(const RemoteDefinitions& all, std::string container);
+/// The resource that runs this guest node; empty for other nodes and for replicas.
+std::string container_of(const RemoteDefinitions& all, const std::string& node);
 
 /// Creates the node_state if it is missing. `mark` may be empty.
 void update_remote_state(Document& document, const std::string& node, std::string_view mark,

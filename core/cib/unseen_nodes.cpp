@@ -14,21 +14,6 @@
 #include "core/cib/tree.h"
 
 namespace mainstay::cib {
-namespace {
-
-/// BUNDLE-ENGINE-NUMBER is the container of the replica BUNDLE-NUMBER.
-std::string replica_in(std::string container, const RemoteDefinitions& definitions) {
-  for (const std::string_view engine : {"-docker-", "-podman-", "-rkt-"}) {
-    if (const std::size_t at = container.rfind(engine); at != std::string::npos) {
-      container.replace(at, engine.size(), "-");
-      const RemoteDefinition* found = find_definition(definitions, container);
-      return found != nullptr && found->kind == RemoteDefinition::Kind::bundle ? container : "";
-    }
-  }
-  return {};
-}
-
-}  // namespace
 
 std::vector<UnseenNode> unseen_nodes(const Document& document) {
   const RemoteDefinitions definitions = remote_definitions(document);
@@ -50,7 +35,7 @@ std::vector<UnseenNode> unseen_nodes(const Document& document) {
     return !node.container.empty() && !found.contains(node.container);
   });
   for (const std::string& resource : found) {
-    if (const std::string replica = replica_in(resource, definitions);
+    if (const std::string replica = replica_in(definitions, resource);
         !replica.empty() && is_remote_unseen(document, replica)) {
       nodes.push_back({.name = replica, .container = resource, .is_replica = true});
     }

@@ -29,14 +29,6 @@ Indices remedies_for(const Draft& draft, const std::string& node, const std::str
   return found;
 }
 
-std::string container_of(const cib::Document& document, const std::string& node) {
-  const cib::RemoteDefinitions all = cib::remote_definitions(document);
-  const auto found = all.find(node);
-  return found != all.end() && found->second.kind == cib::RemoteDefinition::Kind::guest
-             ? found->second.resource
-             : "";
-}
-
 }  // namespace
 
 Waits for_migration_sources(const Draft& draft) {
@@ -52,7 +44,8 @@ Waits for_migration_sources(const Draft& draft) {
     }
     // A node runs the actions of a resource in order, so its probe follows the migration. The
     // probes of its container show whether a guest is running at all.
-    const std::string container = container_of(document, migration.source);
+    const std::string container =
+        cib::container_of(cib::remote_definitions(document), migration.source);
     Indices after = draft.operations([&](const GraphAction& action) {
       return is_probe(action) &&
              (action.resource == container ||

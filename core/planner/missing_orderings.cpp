@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/cib/remote_nodes.h"
 #include "core/planner/rules.h"
 
 namespace mainstay::planner {
@@ -63,6 +64,33 @@ Waits for_migration_targets(const Draft& draft) {
   }
   return waits_in(std::move(by_target), Wait::Kind::preferred,
                   "the target of a live migration must be connected and unfenced");
+}
+
+/// The scheduler takes a guest for fenced after the first stop of its container, although that may
+/// be active twice. It needs no stop at all for a container without history.
+Waits for_containers(const Draft& draft) {
+  const Indices fencings = draft.planned(fences_guest);
+  if (fencings.empty()) {
+    return {};
+  }
+  const cib::RemoteDefinitions definitions = cib::remote_definitions(draft.document());
+  Waits waits;
+  for (const std::size_t fence : fencings) {
+    const std::string& guest = draft[fence].node;
+    const std::string set = draft.relations().set_of(guest);
+    const std::string container = cib::container_of(definitions, guest);
+    Indices after = draft.operations([&](const GraphAction& action) {
+      return is_probe(action) && action.inputs.empty() && action.node != guest &&
+             draft.relations().set_of(action.resource) == set;
+    });
+    append(after, draft.planned([&](const GraphAction& action) {
+      return action.task == Task::stop && !action.resource.empty() &&
+             (action.resource == container ||
+              cib::replica_in(definitions, action.resource) == guest);
+    }));
+    waits.push_back({Wait::Kind::ordered, {fence}, std::move(after), "the guest may be running"});
+  }
+  return waits;
 }
 
 }  // namespace mainstay::planner

@@ -27,8 +27,8 @@ constexpr std::array<Rule, 17> kRules{
     for_promotions,
     for_migration_targets,
     for_migration_sources,
+    for_containers,
 
-    for_unprobed_containers,
     for_unprobed_resources,
     for_restarted_nodes,
     for_unseen_remotes,

@@ -26,12 +26,12 @@ Waits for_renamed_resources(const Draft& draft);
 // missing_orderings.cpp
 Waits for_promotions(const Draft& draft);
 Waits for_migration_targets(const Draft& draft);
+Waits for_containers(const Draft& draft);
 
 // migration_sources.cpp
 Waits for_migration_sources(const Draft& draft);
 
 // unprobed_resources.cpp
-Waits for_unprobed_containers(const Draft& draft);
 Waits for_unprobed_resources(const Draft& draft);
 Waits for_restarted_nodes(const Draft& draft);
 Indices probes_of_restarted_nodes(const Draft& draft);

@@ -110,23 +110,6 @@ Indices doubtful_changes(const Draft& draft, Indices changes) {
 
 }  // namespace
 
-/// The scheduler takes a container without history for stopped, and its guest for fenced.
-Waits for_unprobed_containers(const Draft& draft) {
-  Waits waits;
-  for (const std::size_t fence : draft.planned(fences_guest)) {
-    const std::string& guest = draft[fence].node;
-    const std::string set = draft.relations().set_of(guest);
-    waits.push_back({Wait::Kind::ordered,
-                     {fence},
-                     draft.operations([&](const GraphAction& action) {
-                       return is_probe(action) && action.inputs.empty() && action.node != guest &&
-                              draft.relations().set_of(action.resource) == set;
-                     }),
-                     "the guest may be running"});
-  }
-  return waits;
-}
-
 Waits for_unprobed_resources(const Draft& draft) {
   if (draft.is_stopping_everything()) {
     return {};
