@@ -180,9 +180,11 @@ class Exceptions {
     const bool tolerates_loss = !remote.daemon && (world_.so_far.sets("on-fail=block") ||
                                                    world_.so_far.sets("on-fail=ignore"));
     // Without fencing, or without startup fencing, the cluster assumes that the node runs nothing.
+    // The connection of a guest may wait for another node's fencing.
     const bool is_unconnected =
         is_true && !display_.facts.contains({fact.node}) &&
         (fact.resource.empty() || !has_fencing(world_.scenario) ||
+         (remote.id < kFirstRemoteNode && !partition_.obstacle.empty()) ||
          world_.so_far.sets("startup-fencing=false")) &&
         (is_hindered(remote.name) ||
          may_stay_offline(world_, configuration_, partition_.members, remote.id));
