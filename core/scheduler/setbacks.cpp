@@ -113,8 +113,19 @@ class SetbackSearch {
  private:
   bool is_covered(int index) const {
     const model::Resource& resource = state_.resource(index);
-    return resource.managed && !resource.is_remote && resource.agent.standard != "stonith" &&
-           state_.resource(state_.top_of(index)).variant != model::Variant::bundle;
+    return resource.managed && !resource.is_remote && resource.agent.standard != "stonith";
+  }
+
+  /// The replicas of a bundle run its primitive, and nothing else.
+  bool can_host(int node, int resource) const {
+    const int top = state_.top_of(resource);
+    const model::Resource& outer = state_.resource(top);
+    if (outer.variant != model::Variant::bundle || state_.resource(resource).parent == top) {
+      return !state_.nodes[static_cast<std::size_t>(node)].of_bundle;
+    }
+    return std::ranges::any_of(outer.replicas, [&](const model::BundleReplica& replica) {
+      return replica.remote >= 0 && state_.resource(replica.remote).remote_node == node;
+    });
   }
 
   /// An outage matters only on a node that runs the resource or has a failure of it.
@@ -166,7 +177,7 @@ class SetbackSearch {
     std::vector<int> nodes;
     for (int index = 0; index < static_cast<int>(state_.nodes.size()); ++index) {
       const model::NodeState& node = state_.nodes[static_cast<std::size_t>(index)];
-      if (node.online && !node.unclean && !node.maintenance && !node.of_bundle) {
+      if (node.online && !node.unclean && !node.maintenance && can_host(index, instances.front())) {
         nodes.push_back(index);
         setback.sites.push_back(site_of(setback.resource, instances, index));
       }
