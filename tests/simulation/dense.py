@@ -95,6 +95,20 @@ def failed_action(s):
         f"resource meta {resource} maintenance=true", f"resource update {resource} size=3")))
 
 
+def failed_container(s):
+    """An agent of a guest's container fails during a move or a probe, so the container can be active twice."""
+    setting, guest, container = s.pick(("guest=migrating", "node9", "VM"), ("guest=migrating", "node9", "VM"),
+                                       ("guest=true", "node9", "VM"), ("bundle=node1", "box-0", "box-podman-0"))
+    s.settings += [setting, f"action-time={s.pick(500, 3000)}"]
+    s.maybe(0.3, "group=true", "stickiness=100")
+    action = s.pick("migrate_to", "migrate_from", "migrate_from", "start", "stop", "monitor")
+    s.lines.append(f"+30000ms {s.member()} agent-exit {action} 1 {container} for {s.pick(1000, 8000)}ms")
+    move = "resource ban VM node1" if guest == "node9" else "node standby node1"
+    s.add_steps([f"node1 {s.pick(move, move, 'resource refresh')}", *s.some((1, 1, 2, 3), lambda: f"{s.member()} " + s.pick(
+        f"node standby {guest}" if guest == "node9" else "node standby", "resource refresh", "resource cleanup", "node maintenance",
+        "restart", "restart --all", "daemon-crash", "power-loss for 20000ms", "partition for 20000ms"))])
+
+
 def overlapping_commands(s):
     """Commands and daemon restarts overlap while actions are slow. There is no fault."""
     s.settings += ["stickiness=100", f"action-time={s.pick(1000, 3000, 8000)}"]
@@ -123,6 +137,8 @@ def outages(s):
     s.maybe(0.1, "old-level=4 old-from=2")
     resource = s.pick("A", "B") if "group=true" in s.settings else "A"
     nodes = s.members + ([s.add_outsider()[0]] if s.random.random() < 0.25 else [])
+    if s.maybe(0.15, "bundle=node1"):
+        resource, nodes = s.pick(("box-podman-0", s.members), ("I", ["box-0"]))
     s.lines.append(f"+30000ms {s.member()} false-hint A")
     steps = s.some((1, 2, 3, 4), lambda: f"{s.pick(*nodes)} {s.pick('link-down', 'link-down', 'storage-missing', 'service-fragile')}"
                                          f" {resource} for {s.pick(500, 2500, 15000, 70000)}ms")
@@ -136,7 +152,7 @@ def outages(s):
         s.lines.append(f"+100000ms {s.member()} resource cleanup")
 
 
-FAMILIES = (lost_state, lost_target, failed_action, overlapping_commands, outages)
+FAMILIES = (lost_state, lost_target, failed_action, failed_container, overlapping_commands, outages)
 
 
 def scenario_of(seed):
