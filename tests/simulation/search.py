@@ -136,7 +136,8 @@ def explain(programs, violation, cib):
     if pair:
         return (True, UNORDERED) if leaves_unordered(ours, pair) else (False, "the plan orders these actions")
     if not CHANGE.search(ours.printed):
-        return True, "Pacemaker runs no action either"
+        return True, ("no action is planned under a rule of Pacemaker 3, although the installed version acts"
+                      if CHANGE.search(theirs.printed) else "Pacemaker runs no action either")
     if never_ends(oracle, to_text(cib)):
         return True, "Pacemaker's transitions do not end either"
     if found and never_ends(lambda text: simulate([programs.ours, "simulate"], text), to_text(cib)):
@@ -176,24 +177,14 @@ def is_blocked_by_clone_min(text, answers):
     return not BLOCKED_STOP.search(Oracle(None)(to_text(cib)).printed)
 
 
-def migrates_into_maintenance(cib):
-    """Whether the last action of a resource on some node is a successful migrate_to, whose target is in maintenance."""
-    held = {node.get("uname") for node in cib.iterfind("configuration/nodes/node")
-            if any(pair.get("value") in ("on", "true") for pair in node.iterfind(".//nvpair[@name='maintenance']"))}
-    return any(entry.get("migrate_target") in held for entry in cib.iterfind(".//lrm_rsc_op[@operation='migrate_to'][@rc-code='0']"))
-
-
 def explain_after_faults(programs, violation, cib):
     """The status may be untrue, so only what does not depend on it counts."""
     text = to_text(cib)
     answers = Oracle(None)(text), simulate([programs.ours, "simulate"], text)
     if all(answer.code > 0 and "Transition Summary:" in answer.printed and not CHANGE.search(answer.printed) for answer in answers):
         return True, "Pacemaker's graph has the same loop"
-    if violation.startswith("# VIOLATION of recovery"):
-        if is_blocked_by_clone_min(text, answers):
-            return True, "clone-min blocks the same stop in Pacemaker"
-        if migrates_into_maintenance(cib) and not any(CHANGE.search(answer.printed) for answer in answers):
-            return True, "Pacemaker does not complete a migration to a node in maintenance either"
+    if violation.startswith("# VIOLATION of recovery") and is_blocked_by_clone_min(text, answers):
+        return True, "clone-min blocks the same stop in Pacemaker"
     missing = re.search(r"(\S+) is active on no node", violation)
     if missing and stays_stopped(cib, missing[1]):
         return True, "Pacemaker does not run the resource with this configuration"

@@ -203,7 +203,8 @@ class RoleChange {
     const int made = plan_.want(index_, task::kStart, home_, true);
     order_after_unfencing(plan_, index_, home_, made, kFirstRequiresThen);
     Action& action = plan_.table[made];
-    if (action.runnable && !optional) {
+    // An unmanaged resource is never started, so its dependents must not stop for a restart.
+    if (action.runnable && !optional && plan_.managed(index_)) {
       action.optional = false;
     }
     if (is_spared(home_)) {
