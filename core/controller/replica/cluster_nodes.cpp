@@ -188,6 +188,15 @@ Status ClusterNodes::record_hosts(WallTime sent) {
       update_presence(node, present, sent);
     }
   }
+  // A member may have been removed from the nodelist while this node had no corosync.
+  for (const std::uint32_t id : known_) {
+    if (cib_.supports(Feature::resumed_state) && !lists_host(quorum_info_.configured, id) &&
+        !members_.contains(id) && !down_.contains(id)) {
+      if (const std::string name = cib::name_of_node(cib_.document(), id); !name.empty()) {
+        update_presence({id, name}, lists_host(quorum_info_.hosts, id), sent);
+      }
+    }
+  }
   if (cib_.supports(Feature::clean_new_nodes)) {
     configured_.clear();
     for (const model::Node& node : quorum_info_.configured) {
