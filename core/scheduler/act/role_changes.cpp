@@ -203,8 +203,9 @@ class RoleChange {
     const int made = plan_.want(index_, task::kStart, home_, true);
     order_after_unfencing(plan_, index_, home_, made, kFirstRequiresThen);
     Action& action = plan_.table[made];
-    // An unmanaged resource is never started, so its dependents must not stop for a restart.
-    if (action.runnable && !optional && plan_.managed(index_)) {
+    // An unmanaged resource is never started, so a required start blocks all that follows it. That
+    // is right only after a failure: an instance whose demotion has failed may still be promoted.
+    if (action.runnable && !optional && (plan_.managed(index_) || resource_.failed)) {
       action.optional = false;
     }
     if (is_spared(home_)) {
