@@ -27,12 +27,13 @@ int primitive_recorded_as(Reading& reading, const std::string& name, int node) {
   return is_anonymous && around.parent >= 0 ? find_for_history(reading, name, node) : index;
 }
 
-/// The scheduler probes nothing in a guest that is shutting down.
+/// The scheduler probes nothing in a guest that is shutting down, or whose container has failed.
 bool can_be_probed(Reading& reading, int index) {
   const model::NodeState& node = reading.node(index);
-  const bool is_guest =
-      node.remote_resource >= 0 && reading.resource(node.remote_resource).container_index >= 0;
-  return node.online && !node.absent && !(is_guest && node.shutdown);
+  const int container =
+      node.remote_resource < 0 ? -1 : reading.resource(node.remote_resource).container_index;
+  return node.online && !node.absent &&
+         (container < 0 || !(node.shutdown || reading.resource(container).failed));
 }
 
 bool is_assumed_active(Reading& reading, pugi::xml_node history, int node) {
