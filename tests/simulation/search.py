@@ -185,6 +185,8 @@ def explain_after_faults(programs, violation, cib):
         return True, "Pacemaker's graph has the same loop"
     if violation.startswith("# VIOLATION of recovery") and is_blocked_by_clone_min(text, answers):
         return True, "clone-min blocks the same stop in Pacemaker"
+    if "is not an idle member" in violation and (verdict := explain(programs, violation, cib))[0] and CHANGE.search(answers[1].printed):
+        return verdict  # The scheduler's transitions do not end, whatever has led to this input.
     missing = re.search(r"(\S+) is active on no node", violation)
     if missing and stays_stopped(cib, missing[1]):
         return True, "Pacemaker does not run the resource with this configuration"
