@@ -227,7 +227,8 @@ struct Resource {
   bool blocked = false;
   bool failed = false;
   bool stop_if_failed = false;
-  bool removed = false;  ///< known from history only
+  bool promotion_is_assumed = false;  ///< only cib::kMayBePromoted shows its role
+  bool removed = false;               ///< known from history only
   bool removed_filler = false;
   bool critical = true;
   bool maintenance = false;

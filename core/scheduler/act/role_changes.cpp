@@ -44,6 +44,7 @@ class RoleChange {
     judge();
     restart();
     change_role();
+    block_doubtful_promotion();
     add_recurring_actions(plan_, index_);
     if (migrates_) {
       add_migration(plan_, index_, current_);
@@ -154,6 +155,17 @@ class RoleChange {
         break;
       }
       now = step;
+    }
+  }
+
+  /// A failed instance that may be promoted prevents another promotion, but nothing may rely on its
+  /// role. If it is managed, its recovery has that effect.
+  void block_doubtful_promotion() {
+    if (resource_.promotion_is_assumed && resource_.failed && !plan_.managed(index_) &&
+        next() == Role::promoted) {
+      Action& promotion = plan_.table[plan_.want(index_, task::kPromote, home_, false)];
+      promotion.optional = false;
+      promotion.runnable = false;
     }
   }
 

@@ -82,6 +82,7 @@ void HistoryReading::set_promoted_if_active() {
   }
   if (resource().role == Role::unpromoted) {
     resource().role = Role::promoted;
+    resource().promotion_is_assumed = true;
   }
 }
 
