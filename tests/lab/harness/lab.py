@@ -5,7 +5,7 @@
         lab.boot_all()
         lab.hosts["node1"].run("systemctl start apache2")
 
-Several labs can run at once: everything of one carries its name. remove_leftovers() clears what a killed run left behind.
+Several labs can run at once: everything of one carries its name. tests/lab/clean-up clears what a killed run left behind.
 """
 
 import glob

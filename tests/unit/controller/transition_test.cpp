@@ -115,6 +115,25 @@ TEST(Transition, AGuestCountsAsFencedOnlyAfterTheProbes) {
   EXPECT_THAT(take(transition), ElementsAre("start A on node1"));
 }
 
+TEST(Transition, AReplicaCountsAsFencedOnlyAfterAllStopsOfItsContainer) {
+  GraphAction fencing = graph_action(3, "stonith", "", {1});
+  fencing.kind = ActionKind::pseudo;
+  fencing.node = "web-0";
+  fencing.meta["stonith_action"] = "off";
+  GraphAction second_stop = graph_action(2, "stop", "web-podman-0");
+  second_stop.node = "node2";
+  const test::Element bundle("bundle", {{"id", "web"}},
+                             {test::Element("podman", {{"image", "web"}}), test::primitive("Web")});
+  Transition transition = transition_of({graph_action(1, "stop", "web-podman-0"), second_stop,
+                                         fencing, graph_action(4, "start", "A", {3})},
+                                        {}, {.resources = {bundle}});
+  ASSERT_EQ(take(transition).size(), 2U);
+  transition.finish("1:1:0:dc", true);
+  EXPECT_THAT(take(transition), IsEmpty());
+  transition.finish("2:1:0:dc", true);
+  EXPECT_THAT(take(transition), ElementsAre("start A on node1"));
+}
+
 TEST(Transition, ARenamedResourceWaitsForTheActionsOfItsFormerName) {
   DispatchedAction start = running("start", "Old");
   GraphAction probe = graph_action(1, "monitor", "New");
