@@ -2,6 +2,7 @@
 #include "tests/simulation/oracle/lasting_failures.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/oracle/scope.h"
@@ -15,6 +16,9 @@ const std::initializer_list<std::string_view> kUnforgiving = {
     "migration-threshold=", "multiple-active=", "on-fail=block",
     "on-fail=stop",         "on-fail=standby",  "on-fail=ignore"};
 
+/// The administrator waits this long for the end of a series of failures.
+constexpr Duration kLongestSeries = std::chrono::minutes(1);
+
 Names overlooking(const World& world) {
   return owners_of(world, {"enabled=false", "on-fail=ignore"});
 }
@@ -26,7 +30,9 @@ bool overlooks_failures(const Scenario& scenario) {
 }
 
 void LastingFailures::require_cleanup(TimePoint after) {
-  needs_cleanup_ = true;
+  if (!std::exchange(needs_cleanup_, true)) {
+    needed_since_ = world_.loop.now();
+  }
   last_failure_ = std::max(last_failure_, after);
 }
 
@@ -76,7 +82,8 @@ void LastingFailures::on_failure(const model::ResourceEvent& result) {
   const bool awaits_fencing = world_.scenario.sets("on-fail=fence") && !can_fence(world_.scenario);
   if (awaits_fencing ||
       std::ranges::any_of(kUnforgiving, [this](auto each) { return world_.scenario.sets(each); })) {
-    require_cleanup(world_.loop.now());
+    const TimePoint now = world_.loop.now();
+    require_cleanup(needs_cleanup_ ? std::min(now, needed_since_ + kLongestSeries) : now);
   }
 }
 

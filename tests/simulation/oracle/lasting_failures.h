@@ -45,6 +45,7 @@ class LastingFailures {
   Names lasting_;           ///< The resources with a failed start or stop that lasts.
   Names failed_;            ///< The resources with any failure.
   TimePoint last_failure_;  ///< The end of the last action that requires a cleanup.
+  TimePoint needed_since_;
   int cleanups_ = 0;
   bool had_fault_ = false;
   bool needs_cleanup_ = false;
