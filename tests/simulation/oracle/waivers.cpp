@@ -42,15 +42,32 @@ Exception split_brain(const World& world, const Check& check) {
   return unfenced.empty() ? ignored_failure(world, check) : unfenced;
 }
 
+bool saves_probes(const World& world, const std::string& resource) {
+  return affects(world,
+                 owners_of(world, {"enable-startup-probes=false", "resource-discovery=never",
+                                   "resource-discovery=exclusive"}),
+                 resource);
+}
+
 /// With a member of an earlier release, only probes and pending operations show what runs.
 Exception hidden_resource(const World& world, const Check& check) {
   const bool is_hidden =
       world.scenario.has("old-level") &&
-      affects(world,
-              owners_of(world, {"enable-startup-probes=false", "record-pending=false",
-                                "resource-discovery=never", "resource-discovery=exclusive"}),
-              check.resource);
+      (saves_probes(world, check.resource) ||
+       affects(world, owners_of(world, {"record-pending=false"}), check.resource));
   return is_hidden ? "an option that saves probes, with an earlier release" : "";
+}
+
+/// A remote node has no record of a resource that arrived by a migration, until `migrate_from`.
+Exception forgotten_migration(const World& world, const Check& check) {
+  const auto may_remember = [&](const Node& node) {
+    return node.boots() == 1 && world.corosync.is_listed(node.id);
+  };
+  const bool is_forgotten =
+      !world.remotes.empty() && saves_probes(world, check.resource) &&
+      affects(world, owners_of(world, {"allow-migrate=true"}), check.resource) &&
+      std::ranges::none_of(world.nodes, may_remember);
+  return is_forgotten ? "an option that saves probes, and a migration that all nodes forgot" : "";
 }
 
 /// The options that can hold a resource in a wrong state.
@@ -95,6 +112,7 @@ constexpr auto kWaivers = std::to_array<Waiver>({
     {"status", held_resource},
     {"recovery", missing_fencing},
     {"", hidden_resource},
+    {"", forgotten_migration},
 });
 
 }  // namespace
