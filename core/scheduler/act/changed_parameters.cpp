@@ -181,6 +181,16 @@ class ChangedParameters {
     });
   }
 
+  /// A failure is recorded beside the last good result of a monitor. With record-pending=false,
+  /// nothing else replaces that result, so the monitor would be rescheduled after each failure.
+  bool has_failed_since_change(const HistoryEntry& entry) const {
+    return plan_.node(node_).records_as_run &&
+           std::ranges::any_of(history_.entries, [&](const HistoryEntry& other) {
+             return other.task == entry.task && other.interval == entry.interval &&
+                    other.call_id > entry.call_id && !other.forgotten && !differs(compare(other));
+           });
+  }
+
   bool changed(const HistoryEntry& entry) {
     const bool recurs = entry.interval > Duration(0);
     if (recurs && !is_configured(entry)) {
@@ -189,7 +199,11 @@ class ChangedParameters {
       }
       return true;
     }
-    switch (compare(entry)) {
+    const DigestMatch match = compare(entry);
+    if (recurs && differs(match) && has_failed_since_change(entry)) {
+      return false;
+    }
+    switch (match) {
       case DigestMatch::same:
       case DigestMatch::secrets_changed:
         return false;
