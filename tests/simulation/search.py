@@ -76,14 +76,17 @@ def with_promotion_scores(text):
     return to_text(cib)
 
 
-def after_abort(text, answer, cause):
-    """The CIB after the transition, which Pacemaker aborts when that action, a demotion or a stop, changes a promotion score."""
+def after_abort(text, answer, causes):
+    """The CIB after the transition, which Pacemaker aborts when the first of these actions changes a promotion score."""
     steps = [match.groups() for match in CHANGE.finditer(answer.printed)]
-    end = next((index for index, (resource, task, _) in enumerate(steps) if task == cause and resource.startswith("DB")), None)
-    if end is None or any(task != "stop" for _, task, _ in steps[:end]):
+    end = next((index for index, (resource, task, _) in enumerate(steps) if task in causes and resource.startswith("DB")), None)
+    if end is None or any(task not in ("start", "stop") for _, task, _ in steps[:end]):
         return answer.after
     cib = ET.fromstring(text)
+    stopped = {resource for resource, task, _ in steps[:end] if task == "stop"}
     for resource, task, node in steps[:end + 1]:
+        if task == "start" and resource in stopped:  # It waits for that stop, so the abort comes first.
+            continue
         history = cib.find(f".//node_state[@uname='{node}']//lrm_resource[@id='{resource}']")
         if history is None or (last := history.find(f"lrm_rsc_op[@id='{resource}_last_0']")) is None:
             return answer.after
@@ -106,7 +109,7 @@ def never_ends(scheduler, text):
             text = with_promotion_scores(successor(text, answer))
         return True
     return goes_on(lambda _, answer: answer.after, text) or any(
-        goes_on(functools.partial(after_abort, cause=cause), text) for cause in ("demote", "stop"))
+        goes_on(functools.partial(after_abort, causes=causes), text) for causes in (["demote"], ["stop"], ["demote", "promote"]))
 
 
 def as_read_by_pacemaker(cib):
