@@ -48,13 +48,24 @@ InstancesByName resources_with_trouble(const model::ClusterState& state) {
 }
 
 /// 0 if the node has no failure of a monitor that an event revealed.
-std::int64_t early_window_end(const model::NodeState& node, const std::string& name) {
+std::int64_t early_window_end(const model::NodeState& node, const std::string& name,
+                              const model::Resource& resource) {
   const auto mark = node.attributes.find(model::early_failure_attribute(name));
   std::int64_t interval_ms = 0;
-  for_each_prefixed(node.last_failures, name + "#monitor_", [&](std::string_view text, auto) {
-    const auto one = parse_number<std::int64_t>(text).value_or(0);
+  const auto consider = [&](std::int64_t one) {
     interval_ms = interval_ms == 0 ? one : std::min(interval_ms, one);
+  };
+  for_each_prefixed(node.last_failures, name + "#monitor_", [&](std::string_view text, auto) {
+    consider(parse_number<std::int64_t>(text).value_or(0));
   });
+  // A cleanup can erase the failure of the monitor and miss that of the start which follows it.
+  if (interval_ms == 0 && node.last_failures.contains(name + "#start_0")) {
+    for (const model::Operation& operation : resource.operations) {
+      if (operation.name == "monitor" && operation.enabled && operation.interval > Duration{0}) {
+        consider(operation.interval.count());
+      }
+    }
+  }
   constexpr std::int64_t kLatest = std::int64_t{1} << 40U;  // Clients can set any value.
   return mark == node.attributes.end() || interval_ms <= 0
              ? 0
@@ -83,7 +94,8 @@ class SetbackSearch {
   void add(const std::string& name, const std::vector<int>& instances) {
     model::Setback setback{.resource = name};
     for (const model::NodeState& node : state_.nodes) {
-      const std::int64_t end = instances.empty() ? 0 : early_window_end(node, name);
+      const std::int64_t end =
+          instances.empty() ? 0 : early_window_end(node, name, state_.resource(instances.front()));
       setback.early_until = std::max(setback.early_until, end);
       if (end == 0) {
         discard(node, model::early_failure_attribute(name));
