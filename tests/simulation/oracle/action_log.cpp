@@ -14,6 +14,9 @@ std::string Action::text() const {
 }
 
 void ActionLog::on_begin(const Action& action) {
+  if (action.task == "migrate_to") {
+    migration_targets_.insert(action.target);
+  }
   std::erase_if(recent_, [this](const Action& each) { return each.end <= loop_.now(); });
   recent_.push_back(action);
   last_begin_ = loop_.now();

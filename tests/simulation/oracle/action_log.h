@@ -38,6 +38,8 @@ class ActionLog {
   TimePoint last_begin() const { return last_begin_; }
   /// The actions of the plan that have begun and change a state.
   const std::vector<Action>& begun_in(const Plan* plan) { return begun_[plan]; }
+  /// The nodes to which a live migration has ever begun.
+  const NodeSet& migration_targets() const { return migration_targets_; }
   bool was_demoted(const std::string& resource) const;
   /// Whether an action of the resource from another plan has ended after `later` was made. A start
   /// that is complete does not count, because the plan had to assume that.
@@ -60,6 +62,7 @@ class ActionLog {
   const EventLoop& loop_;
   TimePoint last_begin_;
   std::vector<Action> recent_;
+  NodeSet migration_targets_;
   std::map<const Plan*, std::vector<Action>> begun_;
   std::map<std::string, std::map<Placement, Progress>> progress_;
 };

@@ -63,8 +63,10 @@ Exception forgotten_migration(const World& world, const Check& check) {
   const auto may_remember = [&](const Node& node) {
     return node.boots() == 1 && world.corosync.is_listed(node.id);
   };
+  const auto is_remote = [&](NodeId id) { return world.remotes.contains(id); };
   const bool is_forgotten =
-      !world.remotes.empty() && saves_probes(world, check.resource) &&
+      std::ranges::any_of(world.actions.migration_targets(), is_remote) &&
+      saves_probes(world, check.resource) &&
       affects(world, owners_of(world, {"allow-migrate=true"}), check.resource) &&
       std::ranges::none_of(world.nodes, may_remember);
   return is_forgotten ? "an option that saves probes, and a migration that all nodes forgot" : "";
