@@ -4,6 +4,7 @@
 // stays nowhere.
 #include <algorithm>
 #include <cstdint>
+#include <set>
 
 #include "core/scheduler/place/assignment.h"
 
@@ -123,12 +124,12 @@ std::int64_t reserve_better_places(Assignment& work, int instance, int current, 
   return reserved;
 }
 
-int assign_instance(Assignment& work, int instance, int prefer, int per_node) {
+int assign_instance(Assignment& work, int instance, int prefer, int per_node, bool stop_if_fail) {
   if (work.of(instance).assigning) {
     return -1;
   }
   ban_full_nodes(work, instance, per_node);
-  const int chosen = assign(work, instance, prefer, prefer < 0);
+  const int chosen = assign(work, instance, prefer, stop_if_fail);
   count_instance(work, instance, chosen);
   return chosen;
 }
@@ -164,8 +165,9 @@ void discard_reasons(Assignment& work, int instance, std::size_t since) {
 
 /// Tries to leave an instance where it runs. When its wishes send it elsewhere, that place is
 /// reserved for another instance and the attempt repeated, so that instances move as little as
-/// possible.
-bool assign_early(Assignment& work, int instance, int current, int per_node, int available) {
+/// possible. `prefer` is the node that wins a tie.
+bool assign_early(Assignment& work, int instance, int prefer, int per_node, int available) {
+  const int current = current_node(work, instance);
   const Weights& weights = work.weights(instance);
   if (!weights[current].allowed || weights[current].score < 0 || !work.is_available(current)) {
     return false;
@@ -177,7 +179,7 @@ bool assign_early(Assignment& work, int instance, int current, int per_node, int
   int chosen = -1;
   for (auto reserved = reserve_better_places(work, instance, current, per_node);
        reserved < available; ++reserved) {
-    chosen = assign_instance(work, instance, current, per_node);
+    chosen = assign_instance(work, instance, prefer, per_node, false);
     if (chosen == current) {
       break;
     }
@@ -195,6 +197,28 @@ bool assign_early(Assignment& work, int instance, int current, int per_node, int
   counts_around(work, instance) = counts;
   count_instance(work, instance, chosen);
   return chosen >= 0;
+}
+
+/// Keeps the instances above the optimum that would choose their own node, and returns their
+/// number. Pacemaker 3.0 lets an instance from another node displace them, so that the two swap
+/// without end.
+int keep_surplus(Assignment& work, const std::vector<int>& instances, int per_node, int available) {
+  std::vector<int> surplus;
+  std::set<int> nodes;
+  for (const int instance : instances) {
+    if (const int node = node_to_keep(work, instance, per_node); node >= 0) {
+      surplus.push_back(instance);
+      nodes.insert(node);
+    }
+  }
+  int kept = 0;
+  for (const int instance : surplus) {
+    if (nodes.size() > 1 && kept < available && !work.of(instance).assigned &&
+        assign_early(work, instance, -1, per_node, 1)) {
+      ++kept;
+    }
+  }
+  return kept;
 }
 
 int optimal_per_node(const Assignment& work, int collective, int maximum) {
@@ -231,6 +255,9 @@ void rules::assign_instances(Assignment& work, int collective, const std::vector
       ++assigned;
     }
   }
+  if (per_node > optimum) {
+    assigned += keep_surplus(work, instances, per_node, maximum - assigned);
+  }
   for (const int instance : instances) {
     if (work.of(instance).assigned) {
       continue;
@@ -238,7 +265,7 @@ void rules::assign_instances(Assignment& work, int collective, const std::vector
     if (assigned >= maximum) {
       add_score(work, instance, -1, -kInfinity, model::ScoreCause::limit,
                 work.resource(collective).id);
-    } else if (assign_instance(work, instance, -1, per_node) >= 0) {
+    } else if (assign_instance(work, instance, -1, per_node, true) >= 0) {
       ++assigned;
     }
   }
