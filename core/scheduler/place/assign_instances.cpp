@@ -221,21 +221,16 @@ int keep_surplus(Assignment& work, const std::vector<int>& instances, int per_no
   return kept;
 }
 
-int optimal_per_node(const Assignment& work, int collective, int maximum) {
-  const int nodes = count_usable_nodes(work, collective);
+int optimal_per_node(Assignment& work, int collective, int maximum) {
+  const Weights& weights = work.weights(collective);
+  int nodes = 0;
+  weights.zip(work.placement.available, [&](int begin, int end, Weight weight, bool available) {
+    nodes += weight.allowed && available ? end - begin : 0;
+  });
   return nodes > 0 ? std::max(1, maximum / nodes) : 1;
 }
 
 }  // namespace
-
-int count_usable_nodes(const Assignment& work, int collective) {
-  int nodes = 0;
-  work.weights(collective)
-      .zip(work.placement.available, [&](int begin, int end, Weight weight, bool available) {
-        nodes += weight.allowed && available ? end - begin : 0;
-      });
-  return nodes;
-}
 
 void rules::assign_instances(Assignment& work, int collective, const std::vector<int>& instances,
                              int maximum, int per_node) {

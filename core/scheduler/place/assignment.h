@@ -139,8 +139,6 @@ class InstanceOrder {
   Weights all_nodes_;
 };
 
-/// The number of available nodes on which a collective is allowed, whatever their scores.
-int count_usable_nodes(const Assignment& work, int collective);
 /// The clone must be assigned.
 const PlacedInstances& placed_instances(Assignment& work, int clone);
 /// The instance of an assigned clone that will be where `match` will be; -1: none.

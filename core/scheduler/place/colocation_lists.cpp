@@ -2,9 +2,6 @@
 // Which colocations concern a resource that is being placed. A group's first member takes over what
 // the group and its other members are bound to, its last what is bound to them; instances take over
 // the links of their clone. Pacemaker Explained, "Colocation".
-#include <algorithm>
-#include <iterator>
-
 #include "core/scheduler/place/assignment.h"
 #include "core/scheduler/place/colocation_order.h"
 
@@ -14,13 +11,6 @@ namespace {
 using model::kInfinity;
 using model::Resource;
 using model::Variant;
-
-/// A dependent needs only one instance on its node. If the clone has enough for all nodes, a pull
-/// could only gather several there. Pacemaker 2.1.5 omits that pull too, but 3.0 does not.
-bool would_gather_instances(const Assignment& work, int clone) {
-  const Resource& r = work.resource(clone);
-  return r.clone_node_max > 1 && r.clone_max >= count_usable_nodes(work, clone);
-}
 
 /// Collects links of one kind (as dependent, or as primary) over the structure around a resource.
 struct Collector {
@@ -56,7 +46,11 @@ struct Collector {
         return as_dependent ? collect_group_with_others(resource, origin, list)
                             : collect_with_group(resource, origin, list);
       case Variant::clone:
-        return collect_clone(resource, origin, list);
+        insert_all(list, lists[at(resource)]);
+        if (r.parent >= 0) {
+          collect(r.parent, origin, list);
+        }
+        return;
       case Variant::bundle:
         return collect_bundle(resource, origin, list);
     }
@@ -74,20 +68,6 @@ struct Collector {
       if (work.colocations[link].bond == Bond::constraint) {
         insert(list, link);
       }
-    }
-  }
-
-  void collect_clone(int resource, int origin, Links& list) const {
-    if (!as_dependent && origin != resource && would_gather_instances(work, resource)) {
-      Links negative;
-      std::ranges::copy_if(lists[at(resource)], std::back_inserter(negative),
-                           [&](int link) { return work.colocations[link].score < 0; });
-      insert_all(list, negative);
-    } else {
-      insert_all(list, lists[at(resource)]);
-    }
-    if (const int parent = work.resource(resource).parent; parent >= 0) {
-      collect(parent, origin, list);
     }
   }
 

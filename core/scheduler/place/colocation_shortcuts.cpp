@@ -139,7 +139,7 @@ void InstancePulls::add_to_bounds(const model::NodeMap<int>& scores, float facto
 
 InstancePulls::InstancePulls(Assignment& work, int clone)
     : possible_gains_(work.state.nodes.size()) {
-  const Links all = work.rules.links_with_this(work, work.children(clone).front());
+  const Links& all = work.colocations.with_this[at(clone)];
   are_mandatory_ =
       std::ranges::any_of(all, [&](int link) { return work.colocations[link].mandatory(); });
   const model::NodeMap<int> everywhere(work.node_count(), 0);
