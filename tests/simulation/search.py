@@ -98,12 +98,12 @@ def after_abort(text, answer, causes):
     return to_text(cib)
 
 
-def never_ends(scheduler, text):
+def never_ends(oracle, text):
     """Whether the successors of the transition keep changing resources if every action succeeds. A transition can end before its
     abort arrives, so both cases count."""
     def goes_on(successor, text):
         for _ in range(ROUNDS + 1):
-            answer = scheduler(text)
+            answer = oracle(text)
             if not CHANGE.search(answer.printed):
                 return False
             text = with_promotion_scores(successor(text, answer))
@@ -143,8 +143,6 @@ def explain(programs, violation, cib):
                       if CHANGE.search(theirs.printed) else "Pacemaker runs no action either")
     if never_ends(oracle, to_text(cib)):
         return True, "Pacemaker's transitions do not end either"
-    if found and never_ends(lambda text: simulate([programs.ours, "simulate"], text), to_text(cib)):
-        return True, "the transitions do not end under a rule of Pacemaker 3, which the installed version lacks"
     return False, "the planned actions have not run"
 
 

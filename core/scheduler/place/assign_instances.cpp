@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <set>
+#include <utility>
 
 #include "core/scheduler/place/assignment.h"
 
@@ -163,6 +164,38 @@ void discard_reasons(Assignment& work, int instance, std::size_t since) {
       reasons.end());
 }
 
+/// The state before an attempt to assign an instance, without the counts of its collective.
+class Checkpoint {
+ public:
+  Checkpoint(Assignment& work, int instance)
+      : work_(work),
+        instance_(instance),
+        reasons_(work.trace == nullptr ? 0 : work.trace->reasons.size()) {
+    save(work, instance, weights_);
+  }
+
+  int instance() const { return instance_; }
+
+  /// `chosen` is the result of the attempt.
+  void restore(int chosen) const {
+    for (const auto& [resource, before] : weights_) {
+      work_.change_weights(resource) = before;
+    }
+    discard_reasons(work_, instance_, reasons_);
+    if (chosen < 0) {
+      work_.of(instance_).assigned = false;
+    } else {
+      unassign(work_, instance_);
+    }
+  }
+
+ private:
+  Assignment& work_;
+  int instance_;
+  std::size_t reasons_;
+  WeightsByResource weights_;
+};
+
 /// Tries to leave an instance where it runs. When its wishes send it elsewhere, that place is
 /// reserved for another instance and the attempt repeated, so that instances move as little as
 /// possible. `prefer` is the node that wins a tie.
@@ -172,9 +205,7 @@ bool assign_early(Assignment& work, int instance, int prefer, int per_node, int 
   if (!weights[current].allowed || weights[current].score < 0 || !work.is_available(current)) {
     return false;
   }
-  WeightsByResource saved;
-  save(work, instance, saved);
-  const std::size_t reasons = work.trace == nullptr ? 0 : work.trace->reasons.size();
+  const Checkpoint checkpoint(work, instance);
   const model::NodeMap<int> counts = counts_around(work, instance);
   int chosen = -1;
   for (auto reserved = reserve_better_places(work, instance, current, per_node);
@@ -183,20 +214,59 @@ bool assign_early(Assignment& work, int instance, int prefer, int per_node, int 
     if (chosen == current) {
       break;
     }
-    for (const auto& [resource, before] : saved) {
-      work.change_weights(resource) = before;
-    }
-    discard_reasons(work, instance, reasons);
-    if (chosen < 0) {
-      work.of(instance).assigned = false;
+    checkpoint.restore(chosen);
+    if (std::exchange(chosen, -1) < 0) {
       break;
     }
-    unassign(work, instance);
-    chosen = -1;
   }
   counts_around(work, instance) = counts;
   count_instance(work, instance, chosen);
   return chosen >= 0;
+}
+
+/// Whether dependents can attract several instances to one node, and none profits from a node that
+/// the instances vacate.
+bool gathers_without_gain(const Assignment& work, int collective, int per_node) {
+  const Links& links = work.colocations.with_this[at(collective)];
+  const auto attracts = [&](int link) { return work.colocations[link].score > 0; };
+  return per_node > 1 && !links.empty() && std::ranges::all_of(links, attracts);
+}
+
+/// Keeps the instance on its node, unless it prefers `target` without the attraction of dependents.
+bool keep_rather_than_move(Assignment& work, int instance, int target, int per_node) {
+  const int node = node_to_keep(work, instance, per_node);
+  if (node < 0) {
+    return false;
+  }
+  auto& counts = counts_around(work, instance);
+  // All other nodes count as full.
+  const model::NodeMap<int> actual = std::exchange(counts, {work.node_count(), per_node});
+  counts.set(node, actual[node]);
+  counts.set(target, actual[target]);
+  Progress& collective = work.of(work.resource(instance).parent);
+  collective.ignores_attraction = true;
+  const bool is_kept = assign_early(work, instance, node, per_node, 1);
+  collective.ignores_attraction = false;
+  counts = actual;
+  count_instance(work, instance, is_kept ? node : -1);
+  return is_kept;
+}
+
+/// Reverts a move to the node of another instance if only dependents cause it. They require one
+/// instance there, but Pacemaker 3.0 fills the node. All instances must be assigned, so that every
+/// node that has one keeps one.
+void revert_needless_move(Assignment& work, const Checkpoint& before, int per_node) {
+  const int instance = before.instance();
+  const int target = location_of(work, instance, false);
+  auto& counts = counts_around(work, instance);
+  if (target < 0 || target == current_node(work, instance) || counts[target] < 2) {
+    return;
+  }
+  before.restore(target);
+  counts.set(target, counts[target] - 1);
+  if (!keep_rather_than_move(work, instance, target, per_node)) {
+    assign_instance(work, instance, target, per_node, true);
+  }
 }
 
 /// Keeps the instances above the optimum that would choose their own node, and returns their
@@ -253,6 +323,8 @@ void rules::assign_instances(Assignment& work, int collective, const std::vector
   if (per_node > optimum) {
     assigned += keep_surplus(work, instances, per_node, maximum - assigned);
   }
+  const bool may_revert = gathers_without_gain(work, collective, per_node);
+  std::vector<Checkpoint> checkpoints;
   for (const int instance : instances) {
     if (work.of(instance).assigned) {
       continue;
@@ -260,9 +332,18 @@ void rules::assign_instances(Assignment& work, int collective, const std::vector
     if (assigned >= maximum) {
       add_score(work, instance, -1, -kInfinity, model::ScoreCause::limit,
                 work.resource(collective).id);
-    } else if (assign_instance(work, instance, -1, per_node, true) >= 0) {
+      continue;
+    }
+    if (may_revert && node_to_keep(work, instance, per_node) >= 0) {
+      checkpoints.emplace_back(work, instance);
+    }
+    if (assign_instance(work, instance, -1, per_node, true) >= 0) {
       ++assigned;
     }
+  }
+  // Restoring a checkpoint invalidates the later ones.
+  for (; !checkpoints.empty(); checkpoints.pop_back()) {
+    revert_needless_move(work, checkpoints.back(), per_node);
   }
   work.instance_pulls.erase(collective);
 }

@@ -22,8 +22,9 @@ namespace mainstay::scheduler {
 /// How far one resource is.
 struct Progress {
   bool assigned = false;
-  bool assigning = false;  ///< to see loops of colocations
-  bool merging = false;    ///< its wishes are being asked for: to see loops there
+  bool assigning = false;           ///< to see loops of colocations
+  bool merging = false;             ///< its wishes are being asked for: to see loops there
+  bool ignores_attraction = false;  ///< its positive dependents have no influence for now
   bool promotion_scores_added = false;
   bool roles_chosen = false;
 };

@@ -110,6 +110,9 @@ void sort_by_dependent(const ClusterState& state,
 
 bool has_influence(const Assignment& work, const ColocationLink& link, int primary) {
   const Resource& r = work.resource(primary < 0 ? link.primary : primary);
+  if (link.score > 0 && work.of(link.primary).ignores_attraction) {
+    return false;
+  }
   // A connection is moved more easily than the container around it.
   if (work.resource(link.dependent).container_nested && !r.failed && r.running_on.size() == 1) {
     return false;

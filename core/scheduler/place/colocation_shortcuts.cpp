@@ -340,7 +340,9 @@ void prepare_instance_pulls(Assignment& work, int collective) {
 
 const InstancePulls* instance_pulls_of(const Assignment& work, int instance) {
   const auto found = work.instance_pulls.find(work.resource(instance).parent);
-  return found == work.instance_pulls.end() ? nullptr : &found->second;
+  return found == work.instance_pulls.end() || work.of(found->first).ignores_attraction
+             ? nullptr
+             : &found->second;
 }
 
 }  // namespace mainstay::scheduler

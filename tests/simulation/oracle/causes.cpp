@@ -37,12 +37,11 @@ constexpr auto kMaintenance = std::to_array<std::string_view>({
 });
 
 /// A colocation with the promotable clone only adds to its scores, unless it requires the promoted
-/// role. Even then, it attracts further instances if they may share the node.
-bool has_optional_colocation(const Configuration& configuration, bool shares_nodes) {
-  return std::ranges::any_of(configuration.colocations, [shares_nodes](const Colocation& each) {
+/// role.
+bool has_optional_colocation(const Configuration& configuration) {
+  return std::ranges::any_of(configuration.colocations, [](const Colocation& each) {
     return !each.is_mandatory() ||
-           (each.primary == kPromotable &&
-            (each.primary_role.empty() || each.separates() || shares_nodes));
+           (each.primary == kPromotable && (each.primary_role.empty() || each.separates()));
   });
 }
 
@@ -69,9 +68,7 @@ bool Causes::is_harmless(const Args& args) const {
   // As in Pacemaker, an unmanaged resource cannot follow its primary, so it attracts the primary.
   if (std::ranges::any_of(kMaintenance, begins_line) ||
       (begins_line("resource meta") && args.back().starts_with("maintenance="))) {
-    return std::ranges::none_of(world_.plans.configurations(), [this](const Configuration& each) {
-      return has_optional_colocation(each, world_.so_far.sets("clone-node-max=2"));
-    });
+    return std::ranges::none_of(world_.plans.configurations(), has_optional_colocation);
   }
   return std::ranges::any_of(kBookkeeping, begins_line) ||
          (args.back().starts_with("mark") && !begins_line("resource update"));
