@@ -128,8 +128,10 @@ class ManagedCluster:
         try:
             self.run(f"crm_resource --wait --timeout={TIMEOUT_S - 10}s")
         except LabError as error:
-            if self.manager is PACEMAKER and re.search(r"Pending actions:(\s+Action \d+: P:\d+_\w+\s+on \w+)+\s*$", str(error)):
-                # This occurs after it demotes an instance that once crashed, and with a promoted instance on a remote node.
+            never_run = r"Pending actions:(\s+Action \d+: (P:\d+_\w+|B_monitor_[1-9]\d*)\s+on \w+)+\s*$"
+            if self.manager is PACEMAKER and re.search(never_run, str(error)):
+                # This occurs after it demotes an instance that once crashed, with a promoted instance on a remote node, and for
+                # the monitor of a dependent whose primary cannot start.
                 raise NotComparable("Pacemaker is idle, but its scheduler still plans actions") from error
             raise
 
