@@ -133,6 +133,10 @@ void Causes::on_fault(Node& node, const Step& step, Reach reach) {
 
 void Causes::on_command(Node& node, const Args& args) {
   extend(Duration{0});
+  if (args.back() == "on-fail=fence") {
+    // As in Pacemaker, the policy also applies to the failures that the history still holds.
+    std::ranges::for_each(failed_nodes_, [this](NodeId id) { condemn(id); });
+  }
   if (args[0] == "restart" || args[0] == "upgrade") {
     // The watchdog of a remote node expires if no daemon reconnects in time.
     const bool starves_watchdog =
@@ -183,13 +187,18 @@ void Causes::on_failure(const model::ResourceEvent& failure) {
   }
   failed_.insert(primitive_of(failure.resource));
   has_failed_node_ = has_failed_node_ || world_.so_far.sets("on-fail=standby");
-  if (failure.task == "stop" || world_.so_far.sets("on-fail=fence")) {
-    for (const NodeId id : {node_id(failure.node), node_id(failure.resource)}) {
-      if (world_.exists(id)) {
-        world_.node(id).deserves_fencing = true;
-        on_fault(world_.node(id), {}, Reach::node);
-      }
+  for (const NodeId id : {node_id(failure.node), node_id(failure.resource)}) {
+    failed_nodes_.insert(id);
+    if (failure.task == "stop" || world_.so_far.sets("on-fail=fence")) {
+      condemn(id);
     }
+  }
+}
+
+void Causes::condemn(NodeId id) {
+  if (world_.exists(id)) {
+    world_.node(id).deserves_fencing = true;
+    on_fault(world_.node(id), {}, Reach::node);
   }
 }
 
@@ -212,6 +221,11 @@ bool Causes::has_settled() const {
 
 /// A cause that concerns an unmanaged resource takes effect when the resource is managed again.
 void Causes::forget_if_settled() {
+  // The cluster is idle while the attribute of its last action is dampened.
+  if (const Duration dampening{world_.scenario.number("dampen", 0)};
+      dampening > Duration{0} && has_any() && !has_settled()) {
+    extend(dampening + seconds(1) - kSettlingTime);
+  }
   const Duration reconnect =
       cib::parse_duration(world_.scenario.setting("reconnect", "0")).value_or(Duration{0});
   if (has_any() && world_.loop.now() > last_activity_ + kSettlingTime + reconnect &&

@@ -50,6 +50,7 @@ class Causes {
   void add_resource(const std::string& id);
   void add_node(Node& node, Duration duration);
   void add_cluster(Duration duration);
+  void condemn(NodeId id);
   bool has_any() const { return moves_everything_ || !resources_.empty(); }
   bool is_harmless(const Args& args) const;
   bool has_settled() const;
@@ -60,6 +61,7 @@ class Causes {
   Names resources_;
   Names failed_;                  ///< A cleanup or an expiry may move these back at any later time.
   bool has_failed_node_ = false;  ///< The same for all resources.
+  NodeSet failed_nodes_;          ///< An action has failed on these.
   NodeSet nodes_;                 ///< These may be fenced.
   bool has_disturbed_a_node_ = false;
   TimePoint last_activity_;
