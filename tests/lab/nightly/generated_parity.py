@@ -55,7 +55,10 @@ KNOWN_DIFFERENCES = (
                     ("P",), "", "promote demote"),
     KnownDifference("After a failed start, Pacemaker demotes an instance because of a monitor that had run before its last stop",
                     r"Result of start operation for P on \w+: error.*Actions: Stop +P:\d+ +\( +Promoted",
-                    ("P",), "start stop", "start demote stop"))
+                    ("P",), "start stop", "start demote stop"),
+    KnownDifference("Pacemaker demotes an instance in favor of a fenced remote node that it cannot reach yet",
+                    r"Actions: Demote +P:\d+ [^\n]*\n[^\n]*Actions: Promote +P:\d+ +\( +Stopped -> Promoted far1",
+                    ("P",), "promote", "promote demote promote"))
 
 
 def has_stale_monitor(cluster):
@@ -73,6 +76,7 @@ class Pair:
     def __init__(self, ours, theirs):
         self.ours, self.theirs = ManagedCluster(ours, MAINSTAY), ManagedCluster(theirs, PACEMAKER)
         self.nodes = list(ours.hosts)
+        self.had_stale_monitor = False  # only Pacemaker, in this run; a cleanup erases the evidence but not its effects
 
     def on_both(self, act):
         with ThreadPoolExecutor() as workers:
@@ -142,6 +146,9 @@ class Pair:
         choices = {"fault": parity_steps.faults, "procedure": parity_steps.procedures, "command": parity_steps.commands}[kind]
         return dice.choice(choices(dice, self.ours) or parity_steps.commands(dice, self.ours))
 
+    def note_stale_monitor(self):
+        self.had_stale_monitor |= has_stale_monitor(self.theirs) and not has_stale_monitor(self.ours)
+
     def compare(self):
         """Pacemaker reports that it is idle while an attribute update is still on its way, so this waits for agreement."""
         def agree():
@@ -151,10 +158,12 @@ class Pair:
 
         try:
             poll("both to agree", agree, AGREEMENT_S, POLL_S)
+            self.note_stale_monitor()
         except NotComparable:
             raise
         except LabError as error:
-            if has_stale_monitor(self.theirs) and not has_stale_monitor(self.ours):
+            self.note_stale_monitor()
+            if self.had_stale_monitor:
                 raise NotComparable("Pacemaker promoted on a remote node without cancelling the previous monitor") from error
             if self.pacemaker_missed_parameters():
                 raise NotComparable("Pacemaker did not restart a demoted instance for its new parameters") from error
@@ -162,6 +171,7 @@ class Pair:
 
     def run(self, seed):
         dice = random.Random(seed)
+        self.had_stale_monitor = False
         resources, constraints = parity_steps.configuration(dice, self.nodes)
         self.on_both(lambda cluster: self.configure(cluster, resources, constraints))
         self.compare()
