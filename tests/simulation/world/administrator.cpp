@@ -219,9 +219,15 @@ void Administrator::insist(const Args& args) {
   if (member == world_.nodes.end()) {
     return;
   }
-  // The resource may have been deleted, or never have existed.
-  if (args[0] == "resource" && args.size() > 2 && std::ranges::count(args, "defaults") == 0 &&
-      Configuration(member->daemon->controller()->cib()).primitives_in(args[2]).empty()) {
+  // The resource or the node may have been deleted, or never have existed.
+  const cib::Document& document = member->daemon->controller()->cib();
+  const bool lacks_resource = args[0] == "resource" && args.size() > 2 &&
+                              std::ranges::count(args, "defaults") == 0 &&
+                              Configuration(document).primitives_in(args[2]).empty();
+  const bool lacks_node =
+      args[0] == "node" && args.at(1) == "attribute" && world_.exists(node_id(args.at(2))) &&
+      !world_.node(node_id(args[2])).is_remote() && !world_.corosync.is_listed(node_id(args[2]));
+  if (lacks_resource || lacks_node) {
     undo_.erase(args);
   } else {
     execute(*member, args, [this, args] { undo_.erase(args); });
