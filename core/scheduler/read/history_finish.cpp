@@ -45,7 +45,9 @@ void block_with_siblings(Reading& reading, int index) {
 
 void demand_stop(Reading& reading, int resource, int node, const model::Reason& reason) {
   const model::NodeState& where = reading.node(node);
-  if (!where.online && !where.unclean && !is_guest(reading.state, node) &&
+  // Maintenance makes the resource unmanaged only after its failure has been read.
+  const bool awaits_connection = where.maintenance && where.remote_resource >= 0;
+  if (!where.online && !where.unclean && !is_guest(reading.state, node) && !awaits_connection &&
       reading.resource(resource).managed) {
     demand_fencing(reading.state, node, {Why::stop_unrunnable});
   }
