@@ -139,6 +139,7 @@ class Pair:
             else:
                 found.append(difference)
         if found:
+            self.exclude_stale_monitor()
             raise LabError("\n    ".join(["the sequences of actions differ", *found]))
         self.on_both(ManagedCluster.forget_actions)
 
@@ -148,6 +149,11 @@ class Pair:
 
     def note_stale_monitor(self):
         self.had_stale_monitor |= has_stale_monitor(self.theirs) and not has_stale_monitor(self.ours)
+
+    def exclude_stale_monitor(self):
+        self.note_stale_monitor()
+        if self.had_stale_monitor:
+            raise NotComparable("Pacemaker promoted on a remote node without cancelling the previous monitor")
 
     def compare(self):
         """Pacemaker reports that it is idle while an attribute update is still on its way, so this waits for agreement."""
@@ -162,9 +168,7 @@ class Pair:
         except NotComparable:
             raise
         except LabError as error:
-            self.note_stale_monitor()
-            if self.had_stale_monitor:
-                raise NotComparable("Pacemaker promoted on a remote node without cancelling the previous monitor") from error
+            self.exclude_stale_monitor()
             if self.pacemaker_missed_parameters():
                 raise NotComparable("Pacemaker did not restart a demoted instance for its new parameters") from error
             raise LabError("\n    ".join([str(error), *self.differences()])) from error
