@@ -73,14 +73,6 @@ std::vector<Action> ActionLog::running() const {
   return found;
 }
 
-bool ActionLog::was_demoted(const std::string& resource) const {
-  return std::ranges::any_of(begun_, [&](const auto& entry) {
-    return std::ranges::any_of(entry.second, [&](const Action& action) {
-      return action.resource == resource && action.task == "demote";
-    });
-  });
-}
-
 bool ActionLog::has_outlived_its_plan(const std::string& resource, const Plan& later) const {
   const NodeSet started = completed("start", resource);
   return std::ranges::any_of(begun_, [&](const auto& entry) {

@@ -40,7 +40,6 @@ class ActionLog {
   const std::vector<Action>& begun_in(const Plan* plan) { return begun_[plan]; }
   /// The nodes to which a live migration has ever begun.
   const NodeSet& migration_targets() const { return migration_targets_; }
-  bool was_demoted(const std::string& resource) const;
   /// Whether an action of the resource from another plan has ended after `later` was made. A start
   /// that is complete does not count, because the plan had to assume that.
   bool has_outlived_its_plan(const std::string& resource, const Plan& later) const;

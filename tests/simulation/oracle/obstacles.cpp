@@ -48,12 +48,6 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
       std::ranges::any_of(world.remotes, [](const auto& entry) {
         return entry.first >= kFirstRemoteNode && !entry.second.daemon;
       });
-  // In maintenance, nothing proves what runs on a remote node that the cluster has never seen.
-  const bool is_remote_unseen = std::ranges::any_of(world.remotes, [&](const auto& entry) {
-    const Node& remote = entry.second;
-    return remote.switched_off.contains(kBrokenHardware) &&
-           !world.links.was_ever_connected(remote.id) && world.administrator.restricts_resources();
-  });
   // A fencing that fails at its second device leaves its target online without a path to the
   // data.
   const std::size_t paths = fabric_devices(world.scenario).size();
@@ -83,8 +77,7 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
                    {awaits_remote, "a remote node is down in maintenance, with 0.3.0"},
                    {is_partly_fenced, "a remote node is partly fenced"},
                    {is_fencing_forgotten, "no member remembers the fencing of a remote node"},
-                   {is_remote_unfenceable, "a lost remote node cannot be fenced"},
-                   {is_remote_unseen, "an unseen remote node may be in maintenance"}});
+                   {is_remote_unfenceable, "a lost remote node cannot be fenced"}});
 }
 
 }  // namespace

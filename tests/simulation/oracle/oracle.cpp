@@ -227,12 +227,9 @@ void Oracle::on_fenced(const Node& node) {
                       {may_be_unseen, "the node may be unseen"}})});
   }
   if (node.is_up() && !world_.causes.explain_fencing(node)) {
-    // That timeout also expires for a node that boots.
-    const bool is_impatient = world_.so_far.sets("lost-daemon-timeout=0s");
     record({"needless-disruption", kAnyResource,
             formatted("the fencing of {} has no cause", node.name),
-            first_of({{may_be_unseen, "the node may be unseen"},
-                      {is_impatient, "lost-daemon-timeout=0s"}})});
+            may_be_unseen ? "the node may be unseen" : ""});
   }
 }
 

@@ -12,8 +12,6 @@ namespace {
 
 constexpr Exception kHidden = "a fault or a restart has hidden a node";
 constexpr Exception kLoop = "the orderings form a loop";
-constexpr Exception kCloneMin = "clone-min";
-constexpr Exception kRestartingInstance = "an instance restarts because of its predecessor";
 
 /// Whether the node has been an ordinary part of the cluster since the plan was made.
 bool is_steady(World& world, NodeId id, const Plan& plan) {
@@ -51,11 +49,6 @@ bool puts_before(const Ordering& ordering, const Action& earlier, const Action& 
   return (!ordering.is_local || is_same_instance) && is_pair(earlier, later);
 }
 
-/// With clone-min, the dependents of a clone wait only for some of its instances.
-bool awaits_all_instances(const Configuration& configuration, const Ordering& ordering) {
-  return configuration.primitives.at(ordering.first).fewest_instances() == 0;
-}
-
 /// The orderings that every clone has without any constraint.
 bool is_implied(const Action& earlier, const Action& later) {
   return earlier.resource == later.resource &&
@@ -71,27 +64,24 @@ void check_running(World& world, const Action& action, Checks& checks) {
     if (running.plan == nullptr || running.plan->time > action.plan->time) {
       continue;
     }
-    const auto add = [&](bool awaits_all, bool is_only_serialized = false) {
+    const auto add = [&](bool is_only_serialized) {
       // A node that has lost corosync stops at once, without regard to the cluster's last actions.
       const bool is_hidden =
           !can_await(world, action, running.node) ||
           (is_only_serialized && running.plan != action.plan && world.node(action.node).is_alone());
       checks.push_back({"order", action.resource,
                         formatted("the {} begins during the {}", action.text(), running.text()),
-                        first_of({{running.plan->ignores_orderings, kLoop},
-                                  {is_hidden, kHidden},
-                                  {!awaits_all, kCloneMin}}),
+                        first_of({{running.plan->ignores_orderings, kLoop}, {is_hidden, kHidden}}),
                         running.plan == action.plan ? action.plan : nullptr});
     };
     if (is_implied(running, action)) {
-      add(true);
+      add(false);
     }
     for (const Plan* plan : {running.plan, action.plan}) {
       for (const Ordering& ordering : plan->configuration->orderings) {
         if (puts_before(ordering, running, action) || (ordering.kind == Ordering::Kind::serialize &&
                                                        puts_before(ordering, action, running))) {
-          add(awaits_all_instances(*plan->configuration, ordering),
-              ordering.kind == Ordering::Kind::serialize);
+          add(ordering.kind == Ordering::Kind::serialize);
         }
       }
     }
@@ -104,8 +94,7 @@ void check_begun(World& world, const Action& action, Checks& checks) {
     for (const Ordering& ordering : configuration.orderings) {
       if (action.changes_state() && puts_before(ordering, action, begun)) {
         checks.push_back({"order", action.resource,
-                          formatted("the {} began before the {}", begun.text(), action.text()),
-                          awaits_all_instances(configuration, ordering) ? "" : kCloneMin,
+                          formatted("the {} began before the {}", begun.text(), action.text()), "",
                           action.plan});
       }
     }
@@ -122,24 +111,12 @@ bool requires_same_node(const Configuration& configuration, const Ordering& orde
          });
 }
 
-/// Like Pacemaker, the scheduler plans no promotion for an instance that restarts because of its
-/// predecessor, so it orders nothing after that promotion.
-bool has_mandatory_predecessor(const Configuration& configuration, const std::string& resource) {
-  return std::ranges::any_of(configuration.orderings, [&](const Ordering& each) {
-    return each.kind == Ordering::Kind::mandatory && each.then == resource &&
-           each.then_action == "start";
-  });
-}
-
 /// For a start or a promotion.
 Checks check_predecessor(World& world, const Action& action, const Ordering& ordering) {
   const NodeSet nodes = world.actions.completed(ordering.first_action, ordering.first);
   const bool is_met = requires_same_node(*action.plan->configuration, ordering)
                           ? nodes.contains(action.node)
                           : !nodes.empty();
-  const bool may_restart = ordering.first_action == "promote" &&
-                           world.actions.was_demoted(ordering.first) &&
-                           has_mandatory_predecessor(*action.plan->configuration, ordering.first);
   if (is_met) {
     return {};
   }
@@ -147,9 +124,7 @@ Checks check_predecessor(World& world, const Action& action, const Ordering& ord
   return {{"order", action.resource,
            formatted("the {} begins without the {} of {}", action.text(), ordering.first_action,
                      ordering.first),
-           first_of({{may_restart, kRestartingInstance},
-                     {!awaits_all_instances(*action.plan->configuration, ordering), kCloneMin},
-                     {!is_steady(world, action.node, *action.plan), kHidden}})}};
+           is_steady(world, action.node, *action.plan) ? "" : kHidden}};
 }
 
 /// A failure that does not lead to fencing, or that the node survives, can leave a resource on the
@@ -185,16 +160,12 @@ Checks check_dependents(World& world, const Action& action, const Ordering& orde
     }
     const bool is_unmanaged = !configuration.manages(ordering.first) ||
                               configuration.node_has(id, "maintenance") || is_blocked(world, id);
-    checks.push_back(
-        {"order", action.resource,
-         formatted("the {} begins before the stop of {} on {}", action.text(), ordering.first,
-                   node_name(id)),
-         first_of({{is_unbound, "the dependent is not bound to the clone instance"},
-                   {is_unmanaged, "the dependent is unmanaged or blocked"},
-                   {!awaits_all_instances(configuration, inverse), kCloneMin},
-                   {demotes && has_mandatory_predecessor(configuration, action.resource),
-                    kRestartingInstance},
-                   {!can_await(world, action, id), kHidden}})});
+    checks.push_back({"order", action.resource,
+                      formatted("the {} begins before the stop of {} on {}", action.text(),
+                                ordering.first, node_name(id)),
+                      first_of({{is_unbound, "the dependent is not bound to the clone instance"},
+                                {is_unmanaged, "the dependent is unmanaged or blocked"},
+                                {!can_await(world, action, id), kHidden}})});
   }
   return checks;
 }

@@ -26,10 +26,9 @@ class Requirements {
     const Exception frozen = freeze_of(id);
     const auto add = [&](const char* role, const NodeSet& nodes, std::size_t most) {
       const bool is_right = !nodes.empty() && nodes.size() <= most;
-      const bool is_abandoned = nodes.size() > most && may_be_abandoned(nodes);
       checks.push_back({"recovery", id,
                         is_right ? "" : formatted("{} is {} on {}", id, role, list_of(nodes)),
-                        is_abandoned ? "a remote node is lost without fencing" : frozen});
+                        frozen});
     };
     add("active", holders(id, ""), resource.is_cloned ? SIZE_MAX : 1);
     if (id == kPromotable && may_be_promoted(id)) {
@@ -74,7 +73,6 @@ class Requirements {
          {std::ranges::any_of(related, [this](const auto& each) { return awaits_stops(each); }),
           kBlockedStop},
          {is_locked || may_stay_locked, "a node may hold a shutdown lock"},
-         {has_unrecoverable_guest(), "a container has failed in maintenance"},
          {awaits_unseen_node(), "an unseen node is in maintenance"}});
   }
 
@@ -95,13 +93,6 @@ class Requirements {
     return nodes;
   }
 
-  /// Without fencing, a lost remote node keeps its resources until it is connected again.
-  bool may_be_abandoned(const NodeSet& nodes) const {
-    return !has_fencing(world_.scenario) && std::ranges::any_of(nodes, [this](NodeId node) {
-      return node >= kFirstRemoteNode && may_stay_offline(world_, configuration_, members_, node);
-    });
-  }
-
   bool may_be_promoted(const std::string& id) const {
     const Primitive& resource = configuration_.primitives.at(id);
     NodeSet nodes = holders(id, "");
@@ -120,19 +111,6 @@ class Requirements {
              return !members_.contains(id) && world_.corosync.is_running(id) &&
                     configuration_.node_has(id, "maintenance");
            });
-  }
-
-  /// As in Pacemaker, all starts wait for the fencing of a guest whose container has failed in
-  /// maintenance.
-  bool has_unrecoverable_guest() const {
-    return std::ranges::any_of(world_.remotes, [this](const auto& entry) {
-      const std::string container = container_of(entry.first);
-      return std::ranges::any_of(world_.actions.unstopped(container), [&](NodeId node) {
-        return (configuration_.node_has(node, "maintenance") ||
-                !configuration_.manages(container)) &&
-               !world_.node(node).services.contains(container);
-      });
-    });
   }
 
   /// As in Pacemaker, clone-min also applies to an ordering after the clone's stop, which then
