@@ -245,23 +245,22 @@ class AgentExecutor::Engine {
                      .failure_kind = model::FailureKind::outage});
       return;
     }
-    if (const auto known = answer_for_device(job->request)) {
+    if (const auto known = answer_without_agent(job->request)) {
       finished(job, {model::OperationStatus::done, *known, ""});
       return;
     }
     look_up(job);
   }
 
-  /// A fencing device runs where it was started, and nothing has to be done to end it: its agent is
-  /// asked for neither.
-  std::optional<int> answer_for_device(const model::ActionRequest& request) const {
-    if (request.agent.standard != "stonith") {
-      return std::nullopt;
-    }
-    if (request.action == "monitor" && request.interval == Duration{0}) {
+  /// A fencing device runs where it was started, and its stop has nothing to do. A probe that still
+  /// names no agent looks for a started resource, which an earlier action has stopped meanwhile.
+  std::optional<int> answer_without_agent(const model::ActionRequest& request) const {
+    const bool is_device = request.agent.standard == "stonith";
+    if (request.action == "monitor" && request.interval == Duration{0} &&
+        (is_device || request.agent.type.empty())) {
       return started_.entries().contains(request.resource) ? model::kOcfOk : model::kOcfNotRunning;
     }
-    return request.action == "stop" ? std::optional(model::kOcfOk) : std::nullopt;
+    return is_device && request.action == "stop" ? std::optional(model::kOcfOk) : std::nullopt;
   }
 
   /// `last_word`: an agent that is not in the catalog is not installed. Else it may have just come.

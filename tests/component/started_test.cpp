@@ -76,6 +76,20 @@ TEST_F(StartedRoute, IsFoundByAProbeThatTellsWhatItFound) {
   EXPECT_EQ(found.run_as->parameters.at("destination"), "10.9.0.0/16");
 }
 
+TEST_F(StartedRoute, IsFoundByAProbeWithoutAnAgentUntilItHasStopped) {
+  const auto probe = [this] {
+    model::ActionRequest wanted = request("ocf:heartbeat:Route", "R", "monitor");
+    wanted.agent = {};
+    return perform(wanted);
+  };
+  begin();
+  EXPECT_EQ(probe().exit_code, 0);
+  ASSERT_EQ(perform(route("stop", "10.9.0.0/16")).exit_code, 0);
+  const model::ActionOutcome stopped = probe();
+  EXPECT_EQ(stopped.status, model::OperationStatus::done);
+  EXPECT_EQ(stopped.exit_code, 7);
+}
+
 TEST_F(StartedRoute, IsForgottenByAProbeThatFindsWhatIsWantedInstead) {
   begin();
   ASSERT_EQ(shell("ip route del 10.9.0.0/16; ip route add 10.7.0.0/16 dev eth0"), 0);
