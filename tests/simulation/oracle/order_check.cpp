@@ -64,24 +64,24 @@ void check_running(World& world, const Action& action, Checks& checks) {
     if (running.plan == nullptr || running.plan->time > action.plan->time) {
       continue;
     }
-    const auto add = [&](bool is_only_serialized) {
-      // A node that has lost corosync stops at once, without regard to the cluster's last actions.
-      const bool is_hidden =
-          !can_await(world, action, running.node) ||
-          (is_only_serialized && running.plan != action.plan && world.node(action.node).is_alone());
+    const auto add = [&](bool is_still_ordered) {
+      // A node that stops its resources alone awaits only its own actions that its plan orders.
+      const bool is_hidden = !can_await(world, action, running.node) ||
+                             (running.plan != action.plan && world.node(action.node).is_alone() &&
+                              !(is_still_ordered && running.node == action.node));
       checks.push_back({"order", action.resource,
                         formatted("the {} begins during the {}", action.text(), running.text()),
                         first_of({{running.plan->ignores_orderings, kLoop}, {is_hidden, kHidden}}),
                         running.plan == action.plan ? action.plan : nullptr});
     };
     if (is_implied(running, action)) {
-      add(false);
+      add(true);
     }
     for (const Plan* plan : {running.plan, action.plan}) {
       for (const Ordering& ordering : plan->configuration->orderings) {
         if (puts_before(ordering, running, action) || (ordering.kind == Ordering::Kind::serialize &&
                                                        puts_before(ordering, action, running))) {
-          add(ordering.kind == Ordering::Kind::serialize);
+          add(plan == action.plan && ordering.kind != Ordering::Kind::serialize);
         }
       }
     }

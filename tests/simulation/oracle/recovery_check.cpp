@@ -26,9 +26,10 @@ class Requirements {
     const Exception frozen = freeze_of(id);
     const auto add = [&](const char* role, const NodeSet& nodes, std::size_t most) {
       const bool is_right = !nodes.empty() && nodes.size() <= most;
+      const bool is_abandoned = nodes.size() > most && may_be_abandoned(nodes);
       checks.push_back({"recovery", id,
                         is_right ? "" : formatted("{} is {} on {}", id, role, list_of(nodes)),
-                        frozen});
+                        is_abandoned ? "a remote node is lost without fencing" : frozen});
     };
     add("active", holders(id, ""), resource.is_cloned ? SIZE_MAX : 1);
     if (id == kPromotable && may_be_promoted(id)) {
@@ -91,6 +92,13 @@ class Requirements {
       return !online_.contains(node) || !world_.node(node).reaches_data();
     });
     return nodes;
+  }
+
+  /// Without fencing, a lost remote node keeps its resources until it is connected again.
+  bool may_be_abandoned(const NodeSet& nodes) const {
+    return !has_fencing(world_.scenario) && std::ranges::any_of(nodes, [this](NodeId node) {
+      return node >= kFirstRemoteNode && may_stay_offline(world_, configuration_, members_, node);
+    });
   }
 
   bool may_be_promoted(const std::string& id) const {

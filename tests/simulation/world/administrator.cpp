@@ -91,7 +91,7 @@ void Administrator::on_reply(const Args& args, const ipc::Reply& reply) {
 /// There, these commands stand for systemctl.
 void Administrator::run_on_remote(Node& node, const Args& args) {
   const std::string command = join(args, " ");
-  if (command == "restart" || args[0] == "cluster") {
+  if (command == "restart" || args[0] == "cluster" || command == "attrd_updater standby on") {
     world_.causes.on_command(node, args);
   }
   if (command == "restart") {
