@@ -14,6 +14,11 @@ constexpr const char* kCause = "a live migration may still be running";
 
 /// The steps that connect to the node, or that end whatever it runs.
 Indices remedies_for(const Draft& draft, const std::string& node, const std::string& container) {
+  // No step reaches a container on a node that runs only corosync.
+  if (!container.empty() && !draft.situation().unseen_hosts.empty() &&
+      cib::is_remote_unseen(draft.document(), node)) {
+    return {};
+  }
   Indices found = draft.operations([&](const GraphAction& action) {
     return (action.resource == node && starts_connection(action)) ||
            (action.resource == container && action.task == Task::stop);
@@ -27,6 +32,13 @@ Indices remedies_for(const Draft& draft, const std::string& node, const std::str
            (action.node == node || !container.empty());
   }));
   return found;
+}
+
+/// A guest that no known node runs may still run on a node that the cluster has not seen.
+bool may_run_on_unseen_node(const Draft& draft, const std::string& guest) {
+  return cib::is_remote_unseen(draft.document(), guest) &&
+         !(draft.situation().unseen_hosts.empty() &&
+           cib::unseen_cluster_nodes(draft.document()).empty());
 }
 
 }  // namespace
@@ -54,7 +66,8 @@ Waits for_migration_sources(const Draft& draft) {
     waits.push_back({Wait::Kind::preferred, probes, std::move(after), kCause});
     if (!cib::fences_at_startup(document) ||
         !(draft.situation().without_executor.contains(migration.source) ||
-          cib::may_act_unobserved(document, migration.source))) {
+          cib::may_act_unobserved(document, migration.source) ||
+          (!container.empty() && may_run_on_unseen_node(draft, migration.source)))) {
       continue;
     }
     if (Indices remedies = remedies_for(draft, migration.source, container); !remedies.empty()) {
