@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/xml_escape.h"
+#include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
 #include "core/cib/node_state.h"
@@ -237,18 +238,28 @@ Status ClusterNodes::list_node(const model::Node& node, WallTime sent) {
   return done ? std::move(done) : Status(within("cannot add node " + node.name, done.error()));
 }
 
-/// A removal can arrive before the QuorumInfo with the shorter nodelist. The node must not be
-/// listed again as unseen, which would have it fenced; if it is still in the nodelist, it counts as
-/// added.
+/// The removal of a stopped node can arrive before the QuorumInfo with the shorter nodelist. The
+/// node must not be listed again as unseen, which would have it fenced; if it is still in the
+/// nodelist, it counts as added.
 void ClusterNodes::review_status() {
-  const std::set<std::uint32_t> were_down = down_;
+  std::set<std::uint32_t> stopped = down_;
+  for (const auto& [id, member] : lost_) {
+    // It has stopped in maintenance. While its state remains, it may run resources.
+    if (member.leaving && cib_.supports(Feature::resumed_state) &&
+        !cib::has_recorded_state(cib_.document(), member.name)) {
+      stopped.insert(id);
+    }
+  }
   note_down_nodes();
-  for (const std::uint32_t id : were_down) {
+  for (const std::uint32_t id : stopped) {
     if (cib_.supports(Feature::clean_new_nodes) && !down_.contains(id) &&
         cib::name_of_node(cib_.document(), id).empty()) {
       std::erase_if(quorum_info_.configured,
                     [id](const model::Node& node) { return node.id == id; });
       configured_.erase(id);
+      if (cib_.supports(Feature::resumed_state)) {
+        lost_.erase(id);
+      }
     }
   }
 }
