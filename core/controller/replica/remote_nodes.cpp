@@ -573,15 +573,41 @@ void RemoteNodes::restore_connections() {
   }
 }
 
-/// A connection holds no data, so it moves before its node is fenced. The connection of a guest
-/// stays with its container, or with the connection of the container's host.
-void RemoteNodes::hand_over_connections(const std::string& from) {
+/// The members that can take a connection from the node `from`.
+std::vector<std::string> RemoteNodes::heirs_of(const std::string& from) const {
   std::vector<std::string> heirs;
   for (const auto& [id, member] : parts_.nodes.members()) {
     if (member.name != from && !member.leaving) {
       heirs.push_back(member.name);
     }
   }
+  return heirs;
+}
+
+/// A partition without quorum stops a connection and leaves the node's resources running. The
+/// scheduler would fence that node if the connection may no longer start anywhere. With a started
+/// connection, it stops the resources instead.
+void RemoteNodes::resume_connections(WallTime sent) {
+  if (!cib_.supports(Feature::resumed_connections)) {
+    return;
+  }
+  connections_.set_time(sent);
+  const std::vector<std::string> heirs = heirs_of("");
+  for (auto& [name, node] : all_) {
+    if (node.is_active() && node.owner.empty() && node.container.empty() && !heirs.empty()) {
+      node.owner = std::ranges::count(heirs, node.start.node) > 0
+                       ? node.start.node
+                       : heirs[fingerprint(name) % heirs.size()];
+      connections_.record_start(node);
+      changed_.insert(name);
+    }
+  }
+}
+
+/// A connection holds no data, so it moves before its node is fenced. The connection of a guest
+/// stays with its container, or with the connection of the container's host.
+void RemoteNodes::hand_over_connections(const std::string& from) {
+  const std::vector<std::string> heirs = heirs_of(from);
   std::vector<std::string> moved;
   for (auto& [name, node] : all_) {
     if (node.owner == from && node.host != from && !heirs.empty()) {

@@ -72,6 +72,8 @@ class RemoteNodes {
   void lose_holder(const Member& member);
   /// Moves the connections of a cluster node that is gone to the members.
   void hand_over_connections(const std::string& from);
+  /// The partition has quorum. Starts the connections of the nodes that have stayed active.
+  void resume_connections(WallTime sent);
   /// No container runs on that node.
   void end_guests(const std::string& host);
   /// Adds those that are not in all() yet. See idle().
@@ -99,6 +101,7 @@ class RemoteNodes {
   void set_state(const std::string& name, RemoteState state);
   bool may_run_resources(const std::string& name) const;
   bool continues_history(const RemoteNode& node, const Welcome& welcome) const;
+  std::vector<std::string> heirs_of(const std::string& from) const;
   bool drop_actions(const std::string& name);
   void renew_history(const std::string& name, const Welcome& welcome);
   void forget_attributes(const std::string& name);

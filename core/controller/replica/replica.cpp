@@ -251,6 +251,9 @@ void Replica::apply_leaving(std::uint32_t from) {
 Status Replica::apply(const QuorumInfo& quorum_info, WallTime sent) {
   parts_->nodes.set_quorum_info(quorum_info);
   judge_lost(quorum_info.hosts);
+  if (quorum_info.quorate) {
+    parts_->remotes.resume_connections(sent);
+  }
   Status done = parts_->nodes.record_hosts(sent);
   parts_->cib.advance();
   return done;

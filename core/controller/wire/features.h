@@ -47,6 +47,7 @@ enum class Feature {
   silent_members,  ///< a member that sends nothing is treated like a lost daemon
   lineage,         ///< the ancestry of a configuration decides a join round
   resumed_state,   ///< failures outlast a restart, and a cluster continues from its last snapshot
+  resumed_connections,  ///< a connection that was stopped for lack of quorum returns with it
 };
 
 constexpr int level_of(Feature feature) {
@@ -86,6 +87,7 @@ constexpr int level_of(Feature feature) {
     case Feature::silent_members:
     case Feature::lineage:
     case Feature::resumed_state:
+    case Feature::resumed_connections:
       return 5;
   }
   return kLevel;
