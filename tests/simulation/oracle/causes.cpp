@@ -37,10 +37,14 @@ constexpr auto kMaintenance = std::to_array<std::string_view>({
 });
 
 /// A colocation with the promotable clone only adds to its scores, unless it requires the promoted
-/// role.
+/// role. A dependent with exclusive nodes also attracts its primary only by a score.
 bool has_optional_colocation(const Configuration& configuration) {
-  return std::ranges::any_of(configuration.colocations, [](const Colocation& each) {
+  const auto has_exclusive_nodes = [&](const std::string& id) {
+    return !configuration.primitives.at(id).exclusive.empty();
+  };
+  return std::ranges::any_of(configuration.colocations, [&](const Colocation& each) {
     return !each.is_mandatory() ||
+           std::ranges::any_of(configuration.primitives_in(each.dependent), has_exclusive_nodes) ||
            (each.primary == kPromotable && (each.primary_role.empty() || each.separates()));
   });
 }

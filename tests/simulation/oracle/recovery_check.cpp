@@ -49,7 +49,7 @@ class Requirements {
     // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
     const bool may_stay_locked = world_.so_far.sets("shutdown-lock=true") &&
                                  world_.so_far.sets("stop") &&
-                                 !configuration_.primitives.at(id).banned.empty();
+                                 allowed_nodes(configuration_.primitives.at(id)) != members_;
     // A remote or guest node is in maintenance together with the node that runs its connection or
     // its container.
     const bool may_freeze_remotes = std::ranges::any_of(
