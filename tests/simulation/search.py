@@ -117,6 +117,13 @@ def as_read_by_pacemaker(cib):
     say_defaults(cib)
     cib.attrib.pop("unprobed-are-active", None)  # The last run may have been the alternative of the plan.
     cib.attrib.pop("leaving-alone", None)  # Pacemaker's schema lacks it. Such a node has no quorum, and is shutting down.
+    # No member can reach a lost remote node. In Pacemaker, the failed starts of its connection have banned it from all of them.
+    for state in cib.iterfind("status/node_state[@mainstay-remote='lost']"):
+        name = state.get("uname")
+        if cib.find(f".//primitive[@id='{name}'][@type='remote']") is not None:
+            for member in cib.iterfind("configuration/nodes/node"):
+                child(cib.find("configuration/constraints"), "rsc_location", id=f"lost-{name}-{member.get('id')}", rsc=name,
+                      node=member.get("uname"), score="-INFINITY")
     if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
         child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")
     for meta in cib.iterfind(".//clone/meta_attributes/nvpair[@name='clone-node-max'][@value='2']/.."):
