@@ -49,6 +49,14 @@ bool has_optional_colocation(const Configuration& configuration) {
   });
 }
 
+/// A resource whose start is blocked counts toward the load of its node only while it is managed.
+bool has_idle_resource(World& world, const Configuration& configuration) {
+  return std::ranges::any_of(configuration.primitives, [&world](const auto& each) {
+    return each.second.is_service && !each.second.has("target-role=Stopped") &&
+           world.actions.unstopped(each.first).empty();
+  });
+}
+
 /// Without a recurring monitor, only a later probe reveals the failure.
 bool has_died_unseen(World& world, const std::string& id) {
   return std::ranges::any_of(world.actions.unstopped(id),
@@ -72,7 +80,9 @@ bool Causes::is_harmless(const Args& args) const {
   // As in Pacemaker, an unmanaged resource cannot follow its primary, so it attracts the primary.
   if (std::ranges::any_of(kMaintenance, begins_line) ||
       (begins_line("resource meta") && args.back().starts_with("maintenance="))) {
-    return std::ranges::none_of(world_.plans.configurations(), has_optional_colocation);
+    const auto& configurations = world_.plans.configurations();
+    return std::ranges::none_of(configurations, has_optional_colocation) &&
+           (configurations.empty() || !has_idle_resource(world_, configurations.back()));
   }
   return std::ranges::any_of(kBookkeeping, begins_line) ||
          (args.back().starts_with("mark") && !begins_line("resource update"));
