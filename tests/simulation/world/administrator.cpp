@@ -273,7 +273,7 @@ bool Administrator::repair_node(Node& node) {
     node.reset();  // Fabric fencing leaves the reboot to the administrator.
   } else if (!node.daemon && !node.is_enabled()) {
     if (has_stopped(node.id) && changes_nodelist_) {
-      return false;  // The command may be removing this node.
+      return true;  // The command may be removing this node, or waiting for another repair.
     }
     const bool is_new = node.stored_cib().empty();
     if (has_stopped(node.id) || is_new) {
