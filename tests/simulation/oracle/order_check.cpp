@@ -128,11 +128,15 @@ Checks check_predecessor(World& world, const Action& action, const Ordering& ord
 }
 
 /// A failure that does not lead to fencing, or that the node survives, can leave a resource on the
-/// node unmanaged.
-bool is_blocked(World& world, NodeId id) {
+/// node unmanaged. A node that stops its resources alone cannot wait for its own fencing.
+bool is_blocked(World& world, NodeId id, const std::string& resource) {
+  const Node& node = world.node(id);
+  if (node.is_alone() && node.suffers(Fault::agent_missing, resource)) {
+    return true;  // The stop has failed without reaching an agent.
+  }
   return world.so_far.sets("on-fail=block") ||
-         (world.node(id).deserves_fencing &&
-          (!can_fence(world.scenario) || world.node(id).cut_off_since_boot));
+         (node.deserves_fencing &&
+          (!can_fence(world.scenario) || node.cut_off_since_boot || node.is_alone()));
 }
 
 /// For a stop or a demotion. As in Pacemaker, a change of one clone instance restarts only the
@@ -159,7 +163,8 @@ Checks check_dependents(World& world, const Action& action, const Ordering& orde
       continue;
     }
     const bool is_unmanaged = !configuration.manages(ordering.first) ||
-                              configuration.node_has(id, "maintenance") || is_blocked(world, id);
+                              configuration.node_has(id, "maintenance") ||
+                              is_blocked(world, id, ordering.first);
     checks.push_back({"order", action.resource,
                       formatted("the {} begins before the stop of {} on {}", action.text(),
                                 ordering.first, node_name(id)),
