@@ -74,6 +74,7 @@ mainstay_tests_of(core/corosync_conf TESTS unit_corosync_conf component_corosync
 mainstay_tests_of(core/daemon TESTS component_daemon)
 mainstay_tests_of(core/executor TESTS unit_executor component_agents component_ocf_executable NEED product)
 mainstay_tests_of(core/fencing TESTS unit_fencing)
+mainstay_tests_of(core/healing TESTS unit_report simulation_written)
 mainstay_tests_of(core/http TESTS unit_http unit_api unit_plugins_apache)
 mainstay_tests_of(core/ipc TESTS unit_ipc unit_formats)
 mainstay_tests_of(core/membership TESTS unit_membership component_membership simulation_written simulation_generated

@@ -16,6 +16,7 @@
 #include "core/cib/query.h"
 #include "core/cib/redaction.h"
 #include "core/cib/value_kind.h"
+#include "core/model/healing_step.h"
 
 namespace mainstay::cib {
 namespace {
@@ -158,7 +159,8 @@ bool is_history(const pugi::xml_node& node) {
   const std::string_view name = value(node, "name");
   return tag == "lrm_resource" || tag == "lrm_rsc_op" ||
          (tag == "nvpair" &&
-          (name.starts_with("fail-count-") || name.starts_with("last-failure-")) &&
+          (name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
+           name.starts_with(model::kHealingPrefix)) &&
           std::string_view(node.parent().parent().name()) == "transient_attributes");
 }
 

@@ -138,6 +138,10 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "priority-fencing-delay", Kind::time, "0s", kController,
      "Delay before fencing the node whose resources have the highest total priority. When two "
      "nodes try to fence each other, the delay lets that node survive. 0 disables the delay"},
+    {kCluster, "self-healing", Kind::boolean, "false", kScheduler,
+     "Whether the cluster retries failed resources, moves a resource that keeps failing, and "
+     "clears recovered failures, without a cleanup by an administrator",
+     "", "0.5"},
     {kCluster, "shutdown-escalation", Kind::time, "20min", kController,
      "Maximum time that a node waits for its resources to stop during a graceful shutdown. After "
      "this time, the node leaves the cluster even if resources are still active"},
@@ -252,7 +256,11 @@ constexpr auto kOptions = std::to_array<Option>({
      "provides it), and otherwise 'quorum'"},
     {kResource, "resource-stickiness", Kind::score, "0", kScheduler,
      "Score that is added to the node on which the resource is active. A higher value makes the "
-     "resource less likely to move. For clone instances, the default is 1"},
+     "resource less likely to move. For clone instances, and with self-healing, the default is 1"},
+    {kResource, "self-healing", Kind::boolean, "", kScheduler,
+     "Whether the cluster retries this resource and clears its recovered failures. The default is "
+     "the cluster property of the same name",
+     "", "0.5"},
     {kResource, "target-role", Kind::role, "Started", kScheduler,
      "Role in which the cluster tries to keep the resource. 'Stopped' disables the resource. "
      "'Unpromoted' prevents the promotion of a promotable clone"},

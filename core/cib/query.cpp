@@ -216,9 +216,29 @@ Edit history_removal(const std::string& node, const std::string& resource) {
                             resource)};
 }
 
+Edit result_removal(const std::string& node, const std::string& resource,
+                    const std::string& magic) {
+  Edit edit = history_removal(node, resource);
+  // A client may have written an entry whose magic no path can name.
+  edit.path += magic.empty() || magic.find('\'') != std::string::npos
+                   ? formatted("/lrm_rsc_op[@id='{}_last_failure_0']", resource)
+                   : formatted("/lrm_rsc_op[@transition-magic='{}']", magic);
+  return edit;
+}
+
 Edit attribute_removal(const std::string& node, const std::string& name) {
   return {.kind = Edit::Kind::remove_all,
           .path = formatted("/cib/status/node_state[@uname='{}']//nvpair[@name='{}']", node, name)};
+}
+
+/// A search by ID uses an index. One by name reads the node's whole history.
+static Edit pair_removal(const std::string& node, const pugi::xml_node& pair) {
+  const std::string_view id = pair.attribute("id").value();
+  if (id.empty() || id.find('\'') != std::string_view::npos) {
+    return attribute_removal(node, pair.attribute("name").value());
+  }
+  return {.kind = Edit::Kind::remove_all,
+          .path = formatted("/cib/status/node_state[@uname='{}']//nvpair[@id='{}']", node, id)};
 }
 
 Change failure_removal(const Document& document, const std::string& node,
@@ -232,7 +252,7 @@ Change failure_removal(const Document& document, const std::string& node,
     for (const pugi::xml_node pair : set.children("nvpair")) {
       if (const std::string_view name = pair.attribute("name").value();
           name.starts_with(count) || name.starts_with(time)) {
-        change.push_back(attribute_removal(node, std::string(name)));
+        change.push_back(pair_removal(node, pair));
       }
     }
   }

@@ -72,6 +72,9 @@ std::vector<std::string> failed_stops(const Document& document, const std::strin
 /// Erases the history of the resource on that node, so that the cluster probes it there again.
 Edit history_removal(const std::string& node, const std::string& resource);
 
+/// Removes the entries of one result, by its transition-magic. Later results stay.
+Edit result_removal(const std::string& node, const std::string& resource, const std::string& magic);
+
 /// Removes a transient attribute of that node, if it has it.
 Edit attribute_removal(const std::string& node, const std::string& name);
 

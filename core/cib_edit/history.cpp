@@ -2,6 +2,7 @@
 #include "core/cib_edit/history.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <string_view>
@@ -16,6 +17,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/offline_nodes.h"
 #include "core/cib_edit/remote_nodes.h"
+#include "core/model/healing_step.h"
 #include "core/model/operation_codes.h"
 #include "core/scheduler/read/reader.h"
 
@@ -32,7 +34,8 @@ std::string without_instance(const std::string& id) {
 
 /// "Web" of "fail-count-Web#monitor_10000"; "" if the attribute is another.
 std::string resource_of_attribute(const std::string& name) {
-  for (const std::string_view prefix : {"fail-count-", "last-failure-"}) {
+  for (const std::string_view prefix :
+       std::array<std::string_view, 3>{"fail-count-", "last-failure-", model::kHealingPrefix}) {
     if (name.rfind(prefix, 0) == 0) {
       const std::string rest = name.substr(prefix.size());
       return rest.substr(0, rest.find('#'));

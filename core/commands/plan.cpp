@@ -8,7 +8,7 @@
 #include "core/client/invocation.h"
 #include "core/commands/groups.h"
 #include "core/commands/simulate.h"
-#include "core/forecast/assumptions.h"
+#include "core/forecast/forecast.h"
 #include "core/procedures/file_plan.h"
 #include "core/report/plan/explain.h"
 #include "core/report/plan/what_if.h"
@@ -40,6 +40,10 @@ Status replace_configuration(pugi::xml_document& cib, const std::string& path) {
   return Done{};
 }
 
+forecast::Assumptions with_consequences(const forecast::Assumptions& event, const Snapshot& at) {
+  return at.cluster ? forecast::with_quorum(event, *at.cluster) : event;
+}
+
 int plan_config_file(const Invocation& invocation, const forecast::Assumptions& assumptions) {
   constexpr int kDiffers = 5;
   if (invocation.args.size() != 1 || invocation.has("cib")) {
@@ -47,7 +51,7 @@ int plan_config_file(const Invocation& invocation, const forecast::Assumptions& 
   }
   auto planner = FilePlanner::open(invocation);
   const auto at = planner ? invocation.cib().load() : planner.error();
-  const auto planned = at ? planner->plan(*at, assumptions) : at.error();
+  const auto planned = at ? planner->plan(*at, with_consequences(assumptions, *at)) : at.error();
   if (!planned) {
     return print_error(planned.error());
   }
@@ -81,7 +85,9 @@ int plan(const Invocation& invocation) {
       return print_error(replaced.error());
     }
   }
-  if (const Status assumed = forecast::assume(cib.child("cib"), assumptions); !assumed) {
+  if (const Status assumed =
+          forecast::assume(cib.child("cib"), with_consequences(assumptions, *snapshot));
+      !assumed) {
     return print_error(assumed.error());
   }
   const auto text = invocation.has("json") ? report::plan_json(*before, cib.child("cib"), now)

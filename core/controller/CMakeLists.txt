@@ -24,4 +24,4 @@ mainstay_library(controller
     handlers/action_handler.cpp handlers/attribute_handler.cpp handlers/change_handler.cpp handlers/fencing_handler.cpp
     handlers/local_actions.cpp handlers/remote_handler.cpp
     controller.cpp ordered_messages.cpp status.cpp
-  DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing mainstay_planner)
+  DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing mainstay_planner mainstay_healing)

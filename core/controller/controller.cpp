@@ -66,6 +66,10 @@ void Controller::rest() {
   state_->replica_.rest();
 }
 
+LocalActivity Controller::local_activity() const {
+  return state_->local_activity();
+}
+
 ClusterInfo Controller::info() const {
   return state_->info();
 }

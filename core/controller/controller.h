@@ -11,6 +11,7 @@
 #include "core/base/time.h"
 #include "core/cib/document.h"
 #include "core/cib/lineage.h"
+#include "core/cib/serving.h"
 #include "core/controller/context/effect.h"
 #include "core/controller/context/event.h"
 #include "core/controller/transition/scheduler.h"
@@ -31,6 +32,15 @@ struct ClusterInfo : model::ClusterStatus {
   model::PrivateAttributes dampened_attributes;     ///< values that the CIB does not have yet
   std::vector<fencing::Fencing> fencings;           ///< under way
   std::vector<fencing::PastFencing> past_fencings;  ///< the oldest first
+};
+
+/// What the checks of load balancers need beside the CIB. It costs little at any size.
+struct LocalActivity {
+  std::string node;
+  bool is_synced = false;
+  bool is_cut_off = false;  ///< corosync is gone, or delivers no messages
+  bool has_quorum = false;
+  cib::RunningActions running = {};
 };
 
 class Controller {
@@ -59,6 +69,7 @@ class Controller {
 
   const cib::Document& cib() const;
   ClusterInfo info() const;
+  LocalActivity local_activity() const;
   /// Of this node's recurring operations.
   std::vector<model::MonitorTimes> monitor_times() const;
   /// False once a heartbeat (see Tick) has been on its way for so long that the other nodes may

@@ -24,6 +24,7 @@ class Controller::State {
 
   std::vector<Effect> handle(const Event& event, Now now);
   ClusterInfo info() const;
+  LocalActivity local_activity() const;
   void check(Invariants& invariants);
 
  private:

@@ -17,6 +17,14 @@ bool is_routine(const Message& message) {
                             RemoteUnreachable, Barrier, Stored>(message);
 }
 
+/// After a mass failure, thousands of these arrive together.
+bool concerns_failure(const Message& message) {
+  const auto* const attribute = std::get_if<NodeAttribute>(&message);
+  return std::holds_alternative<OperationResult>(message) ||
+         (attribute != nullptr && (attribute->name.starts_with(model::kHealingPrefix) ||
+                                   attribute->name.starts_with(model::kEarlyFailurePrefix)));
+}
+
 }  // namespace
 
 void Controller::State::deliver(std::uint32_t from, const std::string& payload) {
@@ -70,7 +78,7 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
 void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
   if (!is_routine(envelope.message)) {
     history_.members_may_differ();
-    if (std::holds_alternative<OperationResult>(envelope.message)) {
+    if (concerns_failure(envelope.message)) {
       recorder_.may_differ_after_failure();
     } else {
       recorder_.may_differ();

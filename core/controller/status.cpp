@@ -28,12 +28,16 @@ model::PrivateAttributes dampened_attributes(const Replica& replica) {
   return attributes;
 }
 
+bool is_connected(const Context& node) {
+  return node.is<Joining>() || node.is<Receiving>() || node.is<InCluster>();
+}
+
 }  // namespace
 
 ClusterInfo Controller::State::info() const {
   ClusterInfo info;
   info.self = node_.self();
-  info.connected = node_.is<Joining>() || node_.is<Receiving>() || node_.is<InCluster>();
+  info.connected = is_connected(node_);
   info.synced = node_.is<InCluster>();
   info.level = node_.replica().level();
   info.may_restart = authority_.may_restart();
@@ -75,6 +79,19 @@ ClusterInfo Controller::State::info() const {
   info.private_attributes = node_.attributes().private_values();
   info.dampened_attributes = dampened_attributes(node_.replica());
   return info;
+}
+
+LocalActivity Controller::State::local_activity() const {
+  LocalActivity local{.node = node_.self().name,
+                      .is_synced = node_.is<InCluster>(),
+                      .is_cut_off = !is_connected(node_) || contact_.is_stale(),
+                      .has_quorum = node_.view().quorate};
+  for (const auto& [key, action] : node_.in_flight()) {
+    if (changes_state(action.task)) {
+      local.running[{action.node, action.resource}] = action.task;
+    }
+  }
+  return local;
 }
 
 std::vector<std::string> Controller::State::notices() const {

@@ -9,13 +9,15 @@
 #include "core/base/format.h"
 #include "core/forecast/elections.h"
 #include "core/forecast/prediction.h"
+#include "core/healing/edits.h"
+#include "core/healing/steps.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::forecast {
 namespace {
 
-/// Fencing, recovery and promotion each take at most one transition.
-constexpr int kMaxTransitions = 5;
+/// Fencing, recovery, a retry and promotion each take at most two transitions.
+constexpr int kMaxTransitions = 7;
 
 /// Returns whether the transition does anything.
 bool add_decisions(Forecast& result, const model::ClusterState& state,
@@ -49,6 +51,24 @@ Result<Providers> providers_in(const cib::Document& cib, LocalTime now) {
   return state ? Result<Providers>(providers_of(*state)) : state.error();
 }
 
+/// Makes the retries that self-healing would make now. Returns whether there are any.
+bool assume_retries(Forecast& result, cib::Document& cib, const Prediction& idle, LocalTime now) {
+  if (std::ranges::none_of(idle.state.resources, &model::Resource::self_healing)) {
+    return false;
+  }
+  // The history in `idle.state` refers to the CIB before the simulation.
+  const auto state = scheduler::read_cluster_state(cib.root(), now);
+  model::HealingSteps steps =
+      state ? healing::decide(cib, *state, idle.graph, now).steps : model::HealingSteps();
+  std::erase_if(steps, [](const model::HealingStep& step) {
+    return step.kind != model::HealingStep::Kind::retry;
+  });
+  for (const model::HealingStep& step : steps) {
+    result.retries.push_back(step.resource + " on " + step.node);
+  }
+  return !steps.empty() && healing::assume(cib, steps, now.utc);
+}
+
 }  // namespace
 
 Result<Forecast> settle(cib::Document& cib, const Assumptions& event, LocalTime now) {
@@ -70,7 +90,8 @@ Result<Forecast> settle(cib::Document& cib, const Assumptions& event, LocalTime 
       result.fencing_faults = std::move(next->fencing_faults);
       keep_lost_node_down(cib.mutable_root(), event);
     }
-    if (!is_active && !assume_elections(cib.mutable_root(), next->state)) {
+    if (!is_active && !assume_elections(cib.mutable_root(), next->state) &&
+        !assume_retries(result, cib, *next, now)) {
       break;
     }
   }
@@ -86,22 +107,40 @@ Result<Forecast> settle_copy(cib::Document cib, const Assumptions& event, LocalT
   return settle(cib, event, now);
 }
 
-std::set<std::string> needed_for_quorum(const model::View& view, std::uint32_t tie_breaker) {
-  std::uint64_t present = view.quorum.device_votes;
+std::set<std::string> needed_for_quorum(const model::ClusterStatus& cluster) {
+  const model::View& view = cluster.view;
+  std::uint64_t present = cluster.is_device_silent ? 0 : view.quorum.device_votes;
   for (const model::Node& host : view.hosts) {
     present += view.votes_of(host.id);
   }
   const std::uint64_t expected = view.all_votes() + view.quorum.device_votes;
+  const std::uint32_t tie_breaker = view.quorum.tie_breaker;
   const bool has_tie_breaker = std::ranges::count(view.hosts, tie_breaker, &model::Node::id) > 0;
+  const bool is_pair = view.quorum.two_node && view.configured.size() == 2 && tie_breaker == 0;
   std::set<std::string> needed;
   for (const model::Node& host : view.hosts) {
     const std::uint64_t left = present - view.votes_of(host.id);
-    const bool wins_tie = view.quorum.two_node || (has_tie_breaker && host.id != tie_breaker);
+    const bool wins_tie = is_pair || (has_tie_breaker && host.id != tie_breaker);
     if (2 * left < expected || (2 * left == expected && !wins_tie)) {
       needed.insert(host.name);
     }
   }
   return needed;
+}
+
+std::set<std::string> surely_needed_for_quorum(const model::ClusterStatus& cluster) {
+  const model::View& view = cluster.view;
+  const bool is_complete = view.hosts.size() == view.configured.size();
+  const bool knows_expected_votes = is_complete ? cluster.has_quorum_rules : !view.quorum.shrinks;
+  return view.hosts.size() > 1 && knows_expected_votes ? needed_for_quorum(cluster)
+                                                       : std::set<std::string>();
+}
+
+Assumptions with_quorum(Assumptions event, const model::ClusterStatus& cluster) {
+  if (event.quorum.empty() && surely_needed_for_quorum(cluster).contains(event.node_down)) {
+    event.quorum = "no";
+  }
+  return event;
 }
 
 }  // namespace mainstay::forecast

@@ -7,8 +7,8 @@
 #include "core/cib/document.h"
 #include "core/forecast/assumptions.h"
 #include "core/forecast/services.h"
+#include "core/model/cluster_status.h"
 #include "core/model/transition_graph.h"
-#include "core/model/view.h"
 
 namespace mainstay::forecast {
 
@@ -17,6 +17,7 @@ struct Forecast {
   Strings actions;         ///< "Move Web (node1 -> node2)"; fence devices are left out
   Strings fenced;          ///< the nodes that the cluster would fence
   Strings fencing_faults;  ///< why that fencing is impossible or likely to fail
+  Strings retries;         ///< "Web on node1": the attempts of self-healing, assumed to succeed
   Providers after;
   Strings lost;  ///< the services that are up now and would stay down
 };
@@ -28,9 +29,13 @@ Result<Forecast> settle(cib::Document& cib, const Assumptions& event, LocalTime 
 /// The same on a copy.
 Result<Forecast> settle_copy(cib::Document cib, const Assumptions& event, LocalTime now);
 
-/// The nodes whose loss would leave the other members of `view` without quorum. `tie_breaker` is
-/// the ID of the node that auto_tie_breaker prefers, or 0. A quorum device is assumed to vote.
-std::set<std::string> needed_for_quorum(const model::View& view, std::uint32_t tie_breaker);
+/// The nodes whose loss would leave the other members without quorum. It assumes that corosync
+/// expects the votes of all configured nodes.
+std::set<std::string> needed_for_quorum(const model::ClusterStatus& cluster);
+/// The same, but empty if that assumption is in doubt, or if the node is alone.
+std::set<std::string> surely_needed_for_quorum(const model::ClusterStatus& cluster);
+/// Adds the loss of quorum if the lost node causes it, unless `event` has its own assumption.
+Assumptions with_quorum(Assumptions event, const model::ClusterStatus& cluster);
 
 /// The facts from which drills, rolling reboots and the failover check are planned.
 struct Situation {
@@ -39,6 +44,7 @@ struct Situation {
   LocalTime now = {};
   std::string local_node = {};
   std::set<std::string> needed_for_quorum = {};
+  bool is_device_silent = false;  ///< see model::ClusterStatus
 
   /// False if no-quorum-policy=ignore makes quorum irrelevant.
   bool loses_quorum_without(const std::string& node) const {

@@ -101,7 +101,8 @@ bool has_offline_member(const ClusterState& state) {
 
 /// The obstacle that affects every service on the node.
 Obstacle obstacle_of_node(const Situation& cluster, const model::NodeState& node) {
-  if (cluster.loses_quorum_without(node.name) && has_offline_member(cluster.state)) {
+  if (cluster.loses_quorum_without(node.name) &&
+      (cluster.is_device_silent || has_offline_member(cluster.state))) {
     return Obstacle::no_quorum;
   }
   if (!cluster.state.options.fencing_enabled) {
@@ -249,8 +250,12 @@ void simulate_suspects(const Situation& cluster, Health& health) {
       suspects.empty() ? std::nullopt : extract(cluster.cib, cluster.state, suspects, limit);
   const auto state = part ? scheduler::read_cluster_state(part->root(), cluster.now) : Error{};
   if (part && state) {
-    const Situation smaller{*part, *state, cluster.now, cluster.local_node,
-                            cluster.needed_for_quorum};
+    const Situation smaller{*part,
+                            *state,
+                            cluster.now,
+                            cluster.local_node,
+                            cluster.needed_for_quorum,
+                            cluster.is_device_silent};
     Simulations(smaller, health).run();
   }
 }
@@ -311,8 +316,8 @@ Health health_when_settled(const Situation& cluster) {
   const auto state = settle(settled, {}, cluster.now)
                          ? scheduler::read_cluster_state(settled.root(), cluster.now)
                          : Error{};
-  return state ? health_of(
-                     {settled, *state, cluster.now, cluster.local_node, cluster.needed_for_quorum})
+  return state ? health_of({settled, *state, cluster.now, cluster.local_node,
+                            cluster.needed_for_quorum, cluster.is_device_silent})
                : Health();
 }
 

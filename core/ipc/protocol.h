@@ -42,6 +42,11 @@ struct QueryStatus {
 struct QueryTimes {};
 /// The counters of mainstayd since its start. The reply's detail is in Prometheus' text format.
 struct QueryCounters {};
+/// The state of a resource on this node, for a load balancer. The reply's detail is that of
+/// metrics::serving_text(). Errc::not_found if there is no such resource.
+struct QueryRole {
+  std::string resource;
+};
 /// Edits to the CIB, acknowledged when they are applied and on disk.
 struct ChangeCib {
   cib::Change change;
@@ -107,7 +112,7 @@ inline constexpr const char* kProceduresAttribute = "#mainstay-procedures";
 
 using Request = std::variant<QueryStatus, QueryTimes, QueryCounters, QueryDone, ChangeCib,
                              ReplaceCib, ChangeAttribute, AwaitIdle, AwaitChange, FenceNode,
-                             ConfirmFenced, ForgetFencings, Hold>;
+                             ConfirmFenced, ForgetFencings, Hold, QueryRole>;
 
 struct ClusterStatus : model::ClusterStatus {
   std::string membership;  ///< "corosync" or "standalone"

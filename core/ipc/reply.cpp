@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "core/base/number.h"
 #include "core/ipc/codec.h"
 #include "core/ipc/protocol.h"
 
@@ -45,6 +46,18 @@ static void fields(Codec& codec, fencing::PastFencing& past) {
   codec("ended_ms", past.ended);
 }
 
+/// The keys of a JSON object are texts.
+static void votes_field(Codec& codec, std::map<std::uint32_t, std::uint32_t>& votes) {
+  std::map<std::string, std::uint32_t> by_text;
+  for (const auto& [id, count] : votes) {
+    by_text[std::to_string(id)] = count;
+  }
+  codec.optional("votes", by_text);
+  for (const auto& [id, count] : by_text) {
+    votes[parse_number<std::uint32_t>(id).value_or(0)] = count;
+  }
+}
+
 static void fields(Codec& codec, ClusterStatus& status) {
   codec("self", status.self);
   codec("membership", status.membership);
@@ -57,6 +70,11 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec("configured", status.view.configured);
   codec.added("device_votes", status.view.quorum.device_votes);
   codec.added("quorum_shrinks", status.view.quorum.shrinks);
+  codec.optional("quorum_rules", status.has_quorum_rules);
+  codec.optional("two_node", status.view.quorum.two_node);
+  codec.optional("tie_breaker", status.view.quorum.tie_breaker);
+  votes_field(codec, status.view.votes);
+  codec.optional("device_silent", status.is_device_silent);
   codec("dc", status.dc);
   codec("idle", status.idle);
   codec.added("stale", status.stale);

@@ -44,6 +44,10 @@ static void fields(Codec& /*codec*/, QueryTimes& /*query*/) {}
 static void fields(Codec& /*codec*/, QueryCounters& /*query*/) {}
 static void fields(Codec& /*codec*/, AwaitIdle& /*request*/) {}
 
+static void fields(Codec& codec, QueryRole& query) {
+  codec("resource", query.resource);
+}
+
 static void key_field(Codec& codec, std::string& once) {
   codec.added("once", once);
   codec.require(once.size() <= kMaxKeySize,
@@ -136,7 +140,7 @@ static void fields(Codec& codec, Request& request) {
   static constexpr std::array kTypes{"status",       "times",   "counters",       "done",
                                      "change",       "replace", "attribute",      "await-idle",
                                      "await-change", "fence",   "confirm-fenced", "forget-fencings",
-                                     "hold"};
+                                     "hold",         "role"};
   codec.alternative("request", request, kTypes);
   std::visit([&](auto& each) { fields(codec, each); }, request);
 }

@@ -90,6 +90,7 @@ class CorosyncMembership::State {
   }
 
   bool congested() const { return queue_.more_than_half_full(); }
+  bool is_device_silent() const { return is_device_silent_; }
   const model::Node& self() const { return self_; }
 
  private:
@@ -122,6 +123,7 @@ class CorosyncMembership::State {
   os::Timer timer_;    // to the next try, or to the end of leaving
   os::Timer silence_;  // to the next ping
   int unanswered_pings_ = 0;
+  bool is_device_silent_ = false;
   FrameReader frames_;
   SendQueue queue_;
   std::size_t sent_ = 0;  // bytes of the queue's front
@@ -254,6 +256,8 @@ void CorosyncMembership::State::take(const Frame& frame) {
     listener_->on_view(view->view);
   } else if (const auto* message = std::get_if<MessageFrame>(&frame)) {
     listener_->on_message(message->from, message->payload);
+  } else if (const auto* device = std::get_if<DeviceFrame>(&frame)) {
+    is_device_silent_ = device->is_silent;
   }
 }
 
@@ -302,6 +306,9 @@ Status CorosyncMembership::broadcast(std::string payload) {
 }
 bool CorosyncMembership::congested() const {
   return state_->congested();
+}
+bool CorosyncMembership::is_device_silent() const {
+  return state_->is_device_silent();
 }
 void CorosyncMembership::leave() {
   state_->leave();

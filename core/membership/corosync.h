@@ -36,6 +36,7 @@ class CorosyncMembership final : public Membership {
   Status join(Listener& listener) override;
   Status broadcast(std::string payload) override;
   bool congested() const override;
+  bool is_device_silent() const override;
   /// Sends what is queued first, for at most two seconds; no callback comes after this call.
   void leave() override;
   /// Known from the first view on; before, the id is 0.

@@ -26,12 +26,17 @@ template <class Codec>
 void fields(Codec& /*codec*/, PingFrame& /*frame*/) {}
 
 template <class Codec>
+void fields(Codec& codec, DeviceFrame& frame) {
+  codec(frame.is_silent);
+}
+
+template <class Codec>
 void fields(Codec& codec, ViewFrame& frame) {
   const auto node = [&codec](model::Node& each) { codec(each.id, each.name); };
   model::View& view = frame.view;
   node(frame.self);
   codec(view.ring_seq, view.quorate, view.gathering, view.quorum.two_node, view.quorum.wait_for_all,
-        view.quorum.device_votes, view.quorum.shrinks);
+        view.quorum.device_votes, view.quorum.shrinks, view.quorum.tie_breaker);
   codec.list(view.hosts, node);
   codec.list(view.members, node);
   codec.list(view.configured, node);

@@ -3,7 +3,7 @@
 // ensures that both are of one release.
 //
 //   to mainstay-corosync:    payload, leave, ping
-//   from mainstay-corosync:  view, message, ping, end (its last word: why)
+//   from mainstay-corosync:  view, message, ping, device, end (its last word: why)
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 namespace mainstay::membership {
 
 /// Changes with every change of a frame: a daemon that has outlived an upgrade must notice.
-inline constexpr int kProtocol = 3;
+inline constexpr int kProtocol = 4;
 /// Largest frame: a payload and what goes before it.
 inline constexpr std::size_t kMaxFrame = 1UL << 20U;
 
@@ -39,7 +39,12 @@ struct EndFrame {
 };
 /// mainstay-corosync returns it to show that its loop is running.
 struct PingFrame {};
-using Frame = std::variant<PayloadFrame, LeaveFrame, ViewFrame, MessageFrame, EndFrame, PingFrame>;
+/// Whether a configured quorum device gives this node no vote. It is sent when that changes.
+struct DeviceFrame {
+  bool is_silent = false;
+};
+using Frame = std::variant<PayloadFrame, LeaveFrame, ViewFrame, MessageFrame, EndFrame, PingFrame,
+                           DeviceFrame>;
 
 std::string encode(const Frame& frame);
 

@@ -5,6 +5,7 @@
 #include <corosync/cmap.h>
 #include <corosync/cpg.h>
 #include <corosync/quorum.h>
+#include <corosync/votequorum.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -12,6 +13,7 @@
 #include <utility>
 
 #include "core/base/log.h"
+#include "core/base/number.h"
 #include "core/membership/corosync_error.h"
 #include "core/membership/nodelist.h"
 
@@ -62,6 +64,19 @@ model::QuorumOptions read_quorum_options(cmap_handle_t cmap, std::uint32_t node_
     options.device_votes = std::max(node_votes, 1U) - 1;
   }
   return options;
+}
+
+/// auto_tie_breaker_node can be a list, of which the first counts here.
+std::uint32_t read_tie_breaker(cmap_handle_t cmap, const std::vector<ListedNode>& nodes) {
+  std::uint8_t is_on = 0;
+  if (cmap_get_uint8(cmap, "quorum.auto_tie_breaker", &is_on) != CS_OK || is_on == 0 ||
+      nodes.empty()) {
+    return 0;
+  }
+  const std::string choice = cmap_text(cmap, "quorum.auto_tie_breaker_node");
+  const auto [lowest, highest] = std::ranges::minmax_element(nodes, {}, &ListedNode::id);
+  return leading_number<std::uint32_t>(choice).value_or(choice == "highest" ? highest->id
+                                                                            : lowest->id);
 }
 
 /// The other nodes would fence a node that leaves with its resources active.
@@ -323,7 +338,29 @@ Result<Link::Configuration> CorosyncLink::configuration() {
     }
   }
   configuration.quorum = read_quorum_options(cmap_, node_votes);
+  configuration.quorum.tie_breaker = read_tie_breaker(cmap_, *nodes);
+  has_device_ = configuration.quorum.device_votes > 0;
   return configuration;
+}
+
+std::optional<bool> CorosyncLink::is_device_silent() {
+  if (!has_device_) {
+    return false;
+  }
+  if (!votequorum_) {
+    votequorum_handle_t handle = 0;
+    votequorum_callbacks_t callbacks{};
+    if (votequorum_initialize(&handle, &callbacks) != CS_OK) {
+      return std::nullopt;
+    }
+    votequorum_ = handle;
+  }
+  votequorum_info info{};
+  if (votequorum_getinfo(*votequorum_, self_.host, &info) != CS_OK) {
+    return std::nullopt;
+  }
+  constexpr unsigned kVotes = VOTEQUORUM_INFO_QDEVICE_ALIVE | VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
+  return (info.flags & kVotes) != kVotes;
 }
 
 /// The token must be missed, consensus reached, and a quorum device asked.

@@ -29,6 +29,11 @@ class CorosyncLink final : public Link {
   /// `corosync-cfgtool -H`. corosync overrules that for a forced request. Errors: it is gone.
   Status refuse_halt() const;
 
+  /// Whether the last configuration() has a quorum device.
+  bool has_device() const { return has_device_; }
+  /// Whether that device gives this node no vote. None if corosync cannot answer now.
+  std::optional<bool> is_device_silent();
+
   Process self() const override { return self_; }
   Result<Sent> join() override;
   Result<Sent> leave() override;
@@ -52,6 +57,8 @@ class CorosyncLink final : public Link {
   std::uint64_t quorum_ = 0;
   std::uint64_t cmap_ = 0;
   std::uint64_t cfg_ = 0;
+  std::optional<std::uint64_t> votequorum_;  ///< opened only for a quorum device
+  bool has_device_ = false;
   int cpg_fd_ = -1;
   int quorum_fd_ = -1;
   int cmap_fd_ = -1;

@@ -13,6 +13,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -42,19 +43,49 @@ void send_event(const Frame& frame) {
   }
 }
 
-int poll_timeout(const Relay& relay) {
-  const auto due = relay.wakes_at();
+/// corosync has no event for the vote of a quorum device, unless quorum changes with it.
+class DeviceWatch {
+ public:
+  explicit DeviceWatch(CorosyncLink& link) : link_(link) {}
+
+  std::optional<TimePoint> wakes_at() const {
+    return link_.has_device() || reported_ != false ? std::optional(due_) : std::nullopt;
+  }
+
+  void wake() {
+    constexpr Duration kInterval{2'000};
+    if (const auto due = wakes_at(); !due || now() < *due) {
+      return;
+    }
+    if (const auto is_silent = link_.is_device_silent(); is_silent && is_silent != reported_) {
+      reported_ = is_silent;
+      send_event(DeviceFrame{*is_silent});
+    }
+    due_ = now() + kInterval;
+  }
+
+ private:
+  CorosyncLink& link_;
+  TimePoint due_;
+  std::optional<bool> reported_;
+};
+
+int poll_timeout(const Relay& relay, const DeviceWatch& device) {
+  auto due = relay.wakes_at();
+  if (const auto other = device.wakes_at()) {
+    due = std::min(due.value_or(*other), *other);
+  }
   return due ? static_cast<int>(std::clamp<Duration::rep>((*due - now()).count(), 0, 60'000)) : -1;
 }
 
-Status turn(const CorosyncLink& link, Relay& relay) {
+Status turn(const CorosyncLink& link, Relay& relay, const DeviceWatch& device) {
   const Relay::Sources awaited = relay.awaited();
   // poll() ignores negative descriptors.
   std::array<pollfd, 5> fds{pollfd{awaited.daemon ? kDaemon : -1, POLLIN, 0},
                             pollfd{awaited.cpg ? link.cpg_fd() : -1, POLLIN, 0},
                             pollfd{link.quorum_fd(), POLLIN, 0}, pollfd{link.cmap_fd(), POLLIN, 0},
                             pollfd{link.cfg_fd(), POLLIN, 0}};
-  if (::poll(fds.data(), fds.size(), poll_timeout(relay)) < 0 && errno != EINTR) {
+  if (::poll(fds.data(), fds.size(), poll_timeout(relay, device)) < 0 && errno != EINTR) {
     return fail_errno("cannot poll the connection to corosync");
   }
   const Relay::Sources ready{.daemon = fds[0].revents != 0,
@@ -84,9 +115,11 @@ Status serve(std::string_view protocol) {
     return link.error();
   }
   Relay relay(**link, send_event);
+  DeviceWatch device(**link);
   Status going = relay.begin(now());
   while (going && !relay.has_left()) {
-    going = turn(**link, relay);
+    device.wake();
+    going = turn(**link, relay, device);
   }
   return going;
 }

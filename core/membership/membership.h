@@ -47,6 +47,8 @@ class Membership {
   virtual Status broadcast(std::string payload) = 0;
   /// True while the send queue is more than half full: who can, produces less.
   virtual bool congested() const = 0;
+  /// True if a quorum device is configured and gives this node no vote. It lags by a few seconds.
+  virtual bool is_device_silent() const { return false; }
   /// Leaves the group in order, so that the others see a departure and not a death.
   virtual void leave() = 0;
   /// This host.

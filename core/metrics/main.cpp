@@ -1,186 +1,129 @@
 // SPDX-License-Identifier: Apache-2.0
-// mainstay-metrics: standard input and output are one HTTP connection. It gathers the cluster's
-// data first, as root, and reads from the network only after it has dropped its privileges.
+// mainstay-metrics: serves the metrics and the checks of load balancers. With listening sockets
+// from systemd, it forks for each connection, because a unit for each check would be slow and would
+// fill the journal. Otherwise, standard input and output are one connection.
 #include <fcntl.h>
-#include <grp.h>
+#include <netinet/in.h>
 #include <poll.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
-#include <array>
-#include <chrono>
+#include <algorithm>
 #include <cstdlib>
-#include <optional>
+#include <map>
 #include <string>
-#include <string_view>
+#include <vector>
 
-#include <boost/beast/http/empty_body.hpp>
-#include <boost/beast/http/parser.hpp>
-
-#include "core/base/clock.h"
-#include "core/base/format.h"
-#include "core/base/process.h"
-#include "core/base/read_file.h"
-#include "core/base/saved_state.h"
-#include "core/ipc/daemon_client.h"
-#include "core/metrics/families.h"
-#include "core/report/status/mon_view.h"
-#include "core/report/status/status_view.h"
+#include "core/base/child_process.h"
+#include "core/base/number.h"
+#include "core/metrics/connection.h"
 
 namespace mainstay::metrics {
 namespace {
 
-namespace http = boost::beast::http;
-using Clock = std::chrono::steady_clock;
+constexpr int kFirstListener = 3;  ///< see sd_listen_fds(3)
+constexpr std::size_t kMaxConnections = 64;
+constexpr std::ptrdiff_t kMaxPerSource = 16;
+constexpr int kReapIntervalMs = 1'000;
+constexpr int kIdleTimeoutMs = 120'000;
 
-constexpr Duration kDaemonTimeout{5'000};
-constexpr std::chrono::seconds kCorosyncTimeout{3};
-constexpr std::chrono::seconds kRequestTimeout{10};
-constexpr std::uint32_t kMaxHeader = 8192;
-constexpr unsigned kUnread = 65534;
-
-Status add_cluster(metrics::Exposition& to) {
-  const char* given = std::getenv("MAINSTAY_SOCKET");  // NOLINT(concurrency-mt-unsafe)
-  auto daemon = ipc::DaemonClient::connect(given == nullptr ? ipc::kDefaultSocket : given);
-  if (!daemon) {
-    return daemon.error();
-  }
-  const auto status = daemon->call(ipc::QueryStatus{}, kDaemonTimeout);
-  const auto times = status ? daemon->call(ipc::QueryTimes{}, kDaemonTimeout) : status;
-  const auto counters = times ? daemon->call(ipc::QueryCounters{}, kDaemonTimeout) : times;
-  if (!counters) {
-    return counters.error();
-  }
-  auto cib = cib::Document::parse(status->cib, "the cluster's CIB");
-  if (!cib || !status->status) {
-    return cib ? fail(Errc::corrupt,
-                      "mainstayd returned no cluster status. Check 'mainstay status'")
-               : cib.error();
-  }
-  const cib_edit::Snapshot at{.cib = std::move(*cib), .now = local_now()};
-  auto view = report::make_status_view(at.cib, *status->status, at.now);
-  if (!view) {
-    return view.error();
-  }
-  metrics::add_mainstay(to, view->cluster, times->times);
-  to.append(counters->detail);
-  const std::string xml =
-      report::mon_legacy_xml(*view, {.sections = report::Sections::usual(true)});
-  constexpr std::size_t kMaxRecordSize = 256UL * 1024;
-  const auto record = read_file(RebootState::kProcedureRecord, kMaxRecordSize);
-  if (const auto unfinished = report::parse_procedure_record(record.value_or(""))) {
-    view->unfinished = *unfinished;
-  }
-  report::assess_health(*view, at);
-  metrics::add_health(to, *view);
-  return metrics::add_pacemaker(to, xml, at.cib);
+int number_in(const char* variable) {
+  const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe)
+  return value == nullptr ? 0 : parse_number<int>(value).value_or(0);
 }
 
-Status add_corosync(metrics::Exposition& to) {
-  const auto query = [](const char* program) {
-    return Process::start(
-        {.arguments = {program, "-s"}, .search_path = true, .timeout = kCorosyncTimeout});
-  };
-  auto quorum = query("corosync-quorumtool");
-  auto links = query("corosync-cfgtool");
-  const ProcessResult of_quorum = quorum ? quorum->wait() : ProcessResult{};
-  const ProcessResult of_links = links ? links->wait() : ProcessResult{};
-  return metrics::add_corosync(to, of_quorum.output, of_links.output);
+/// The bytes of the peer's IP address; empty for another kind of socket.
+std::string source_of(int connection) {
+  sockaddr_in6 peer{};  // A sockaddr_in fits, and has its address in place of sin6_flowinfo.
+  socklen_t size = sizeof peer;
+  ::getpeername(connection, reinterpret_cast<sockaddr*>(&peer), &size);  // NOLINT(*-cast)
+  if (peer.sin6_family == AF_INET6) {
+    return {std::begin(peer.sin6_addr.s6_addr), std::end(peer.sin6_addr.s6_addr)};
+  }
+  return peer.sin6_family == AF_INET ? std::to_string(peer.sin6_flowinfo) : "";
 }
 
-std::string gather() {
-  metrics::Exposition out;
-  const auto collect = [&out](const char* name, Status (*add)(metrics::Exposition&)) {
-    const Clock::time_point begin = Clock::now();
-    const Status done = add(out);
-    if (!done && done.error().code != make_error_code(Errc::unavailable)) {
-      print_to(stderr, "mainstay-metrics: {}: {}\n", name, done.error().context);
+/// Whether a package upgrade has replaced this program.
+bool is_outdated() {
+  struct stat program {};
+  return ::stat("/proc/self/exe", &program) == 0 && program.st_nlink == 0;
+}
+
+class Server {
+ public:
+  explicit Server(int listeners) {
+    for (int fd = kFirstListener; fd < kFirstListener + listeners; ++fd) {
+      ::fcntl(fd, F_SETFL, O_NONBLOCK);
+      listeners_.push_back({fd, POLLIN, 0});
     }
-    return metrics::Collector{name, done.has_value(),
-                              std::chrono::duration<double>(Clock::now() - begin).count()};
-  };
-  // The last two are there as the exporter has them on a host without SBD and DRBD.
-  metrics::add_collectors(
-      out,
-      {collect("pacemaker", add_cluster), collect("corosync", add_corosync), {"drbd"}, {"sbd"}});
-  return out.text();
-}
-
-/// For good.
-bool drop_privileges() {
-  return ::geteuid() != 0 ||
-         (::setgroups(0, nullptr) == 0 && ::setgid(kUnread) == 0 && ::setuid(kUnread) == 0);
-}
-
-struct Response {
-  const char* status;
-  std::string body;
-  const char* type = "text/plain; charset=utf-8";
-};
-
-/// Nothing: the other end is gone, or too slow.
-std::optional<Response> refusal_of_request() {
-  http::request_parser<http::empty_body> parser;
-  parser.header_limit(kMaxHeader);
-  const Clock::time_point end = Clock::now() + kRequestTimeout;
-  std::string text;
-  while (!parser.is_header_done()) {
-    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - Clock::now());
-    pollfd input{STDIN_FILENO, POLLIN, 0};
-    if (left.count() <= 0 || ::poll(&input, 1, static_cast<int>(left.count())) <= 0) {
-      return Response{"408 Request Timeout", "no request was received within 10 seconds\n"};
-    }
-    std::array<char, 4096> block{};
-    const ssize_t size = ::read(STDIN_FILENO, block.data(), block.size());
-    if (size <= 0) {
-      return Response{"400 Bad Request", "the request is incomplete\n"};
-    }
-    text.append(block.data(), static_cast<std::size_t>(size));
-    boost::system::error_code error;
-    const std::size_t used = parser.put(boost::asio::buffer(text), error);
-    if (error && error != http::error::need_more) {
-      return error == http::error::header_limit
-                 ? Response{"431 Request Header Fields Too Large",
-                            "the request header exceeds 8192 bytes\n"}
-                 : Response{"400 Bad Request", "the request is not valid HTTP\n"};
-    }
-    text.erase(0, used);
   }
-  if (parser.get().method() != http::verb::get) {
-    return Response{"405 Method Not Allowed", "only the GET method is supported\n"};
-  }
-  const std::string_view target(parser.get().target().data(), parser.get().target().size());
-  if (target.substr(0, target.find('?')) != "/metrics") {
-    return Response{"404 Not Found", "metrics are at /metrics\n"};
-  }
-  return std::nullopt;
-}
 
-void send(const Response& answer) {
-  const std::string text = formatted(
-      "HTTP/1.1 {}\r\nContent-Type: {}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
-      answer.status, answer.type, answer.body.size(), answer.body);
-  for (std::size_t sent = 0; sent < text.size();) {
-    const ssize_t size = ::write(STDOUT_FILENO, text.data() + sent, text.size() - sent);
-    if (size <= 0) {
+  /// Ends when it is idle or outdated. systemd keeps the sockets, and starts it again.
+  void run() {
+    while (true) {
+      const bool was_idle = sources_.empty();
+      const int ready =
+          ::poll(listeners_.data(), listeners_.size(), was_idle ? kIdleTimeoutMs : kReapIntervalMs);
+      for (pid_t child = 0; (child = ::waitpid(-1, nullptr, WNOHANG)) > 0;) {
+        sources_.erase(child);
+      }
+      if (sources_.empty() && ((was_idle && ready == 0) || is_outdated())) {
+        return;
+      }
+      for (const pollfd& listener : listeners_) {
+        if (ready > 0 && listener.revents != 0) {
+          accept_from(listener.fd);
+        }
+      }
+    }
+  }
+
+ private:
+  /// A connection beyond the limits is closed.
+  void accept_from(int listener) {
+    const UniqueFd connection(::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC));
+    if (connection.get() < 0) {
       return;
     }
-    sent += static_cast<std::size_t>(size);
+    const std::string source = source_of(connection.get());
+    const auto is_same = [&source](const auto& each) { return each.second == source; };
+    if (sources_.size() >= kMaxConnections ||
+        std::ranges::count_if(sources_, is_same) >= kMaxPerSource) {
+      return;
+    }
+    if (const pid_t child = ::fork(); child > 0) {
+      sources_[child] = source;
+    } else if (child == 0) {
+      for (const pollfd& each : listeners_) {
+        ::close(each.fd);
+      }
+      ::dup2(connection.get(), STDIN_FILENO);
+      ::dup2(connection.get(), STDOUT_FILENO);
+      serve_connection(turns_.get());
+    }
   }
-}
+
+  std::vector<pollfd> listeners_;
+  std::map<pid_t, std::string> sources_;  ///< by the process that serves the connection
+  UniqueFd turns_{::memfd_create("turns", MFD_CLOEXEC)};
+};
 
 }  // namespace
 }  // namespace mainstay::metrics
 
 int main() {
   using namespace mainstay::metrics;
-  std::string text = gather();
-  if (!drop_privileges()) {
-    mainstay::print_to(stderr, "mainstay-metrics: cannot drop root privileges\n");
-    return 1;
+  // A socket unit with Accept=yes passes the connection itself.
+  int is_listening = 0;
+  socklen_t size = sizeof is_listening;
+  if (number_in("LISTEN_PID") != ::getpid() ||
+      ::getsockopt(kFirstListener, SOL_SOCKET, SO_ACCEPTCONN, &is_listening, &size) != 0 ||
+      is_listening == 0) {
+    serve_connection();
   }
-  const auto refusal = refusal_of_request();
-  const Response metrics{"200 OK", std::move(text), mainstay::metrics::kContentType};
-  send(refusal ? *refusal : metrics);
-  // Without privileges, the process may not inspect itself, which sanitizers do at a normal exit.
-  std::_Exit(0);
+  Server(number_in("LISTEN_FDS")).run();
+  return 0;
 }

@@ -2,6 +2,7 @@
 // Metrics that only mainstay has.
 #include "core/base/format.h"
 #include "core/metrics/families.h"
+#include "core/report/status/healing_text.h"
 #include "core/report/status/health_summary.h"
 #include "core/report/status/resource_tree.h"
 
@@ -39,6 +40,21 @@ void add_times(Exposition& to, const std::vector<model::MonitorTimes>& times) {
   add("mainstay_operation_longest_seconds", "gauge",
       "Duration of the slowest run of a recurring operation",
       [](const auto& of) { return seconds(of.longest); });
+}
+
+std::map<std::string, bool> flapping_by_primitive(const report::StatusView& view) {
+  std::map<std::string, bool> flapping;
+  for (const model::Resource& resource : view.state.resources) {
+    if (resource.variant == model::Variant::primitive && !resource.removed) {
+      flapping[resource.name_in_history()] = false;
+    }
+  }
+  for (const healing::Site& site : view.healing) {
+    if (site.is_flapping() && !report::is_dormant(&site)) {
+      flapping[site.resource] = true;
+    }
+  }
+  return flapping;
 }
 
 }  // namespace
@@ -84,6 +100,11 @@ void add_health(Exposition& to, const report::StatusView& view) {
            "Whether a running resource lacks an instance or cannot fail over as configured");
   for (const auto& [id, service] : view.health) {
     to.add({{"resource", id}}, service.condition() == forecast::Condition::degraded ? 1 : 0);
+  }
+  to.begin("mainstay_resource_flapping", "gauge",
+           "Whether self-healing has counted a series of failures of a resource on some node");
+  for (const auto& [name, is_flapping] : flapping_by_primitive(view)) {
+    to.add({{"resource", name}}, is_flapping ? 1 : 0);
   }
   to.begin("mainstay_fence_device_down", "gauge", "Whether an enabled fence device is not started");
   add(true);

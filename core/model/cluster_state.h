@@ -39,6 +39,7 @@ struct ClusterOptions {
   bool concurrent_fencing = true;
   bool startup_probes = true;
   bool shutdown_lock = false;
+  bool self_healing = false;
   bool have_quorum = false;
   bool have_watchdog = false;
   bool have_fencing_device = false;
@@ -231,6 +232,7 @@ struct Resource {
   bool removed = false;               ///< known from history only
   bool removed_filler = false;
   bool critical = true;
+  bool self_healing = false;
   bool maintenance = false;
   bool failure_ignored = false;
   bool start_pending = false;
@@ -279,6 +281,13 @@ struct Resource {
   int pending_node = -1;
   int lock_node = -1;
   std::int64_t lock_time = 0;
+
+  /// The instances of an anonymous clone share one name.
+  const std::string& name_in_history() const { return unique ? id : base; }
+  /// An explicit failure-timeout or reconnect_interval takes precedence over self-healing.
+  bool clears_own_failures() const {
+    return self_healing && failure_timeout == Duration{0} && !meta.contains("failure-timeout");
+  }
 };
 
 /// A failed operation as status lists it.
@@ -341,6 +350,7 @@ struct ClusterState {
   std::vector<int> nodes_by_name;
 
   const Resource& resource(int index) const { return resources[static_cast<std::size_t>(index)]; }
+  const NodeState& node(int index) const { return nodes[static_cast<std::size_t>(index)]; }
   /// Speeds up the two searches. Afterwards, no node or resource may be renamed or removed.
   void index_names();
   int find_resource(const std::string& id) const;

@@ -44,6 +44,7 @@ struct Setback {
   std::string resource;  ///< as the history calls it
   AgentName agent = {};
   bool is_enabled = false;
+  bool is_healed = false;           ///< Self-healing clears its failures.
   bool has_spare_instance = false;  ///< It belongs to a clone of which an instance is stopped.
   /// The second by which a recurring monitor would have found the last failure that an event
   /// revealed; 0 if there is none.

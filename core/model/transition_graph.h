@@ -10,6 +10,7 @@
 #include "core/base/time.h"
 #include "core/model/agent_name.h"
 #include "core/model/decision.h"
+#include "core/model/healing_step.h"
 #include "core/model/reason.h"
 #include "core/model/setback.h"
 #include "core/model/task.h"
@@ -59,7 +60,8 @@ struct TransitionGraph {
   /// When the same input would be decided differently only because time passed (rules,
   /// failure-timeout, …).
   std::optional<WallTime> recheck_at;
-  Setbacks setbacks = {};  ///< set only for the DC
+  Setbacks setbacks = {};  ///< These two are set only for the DC.
+  HealingSteps healing = {};
   bool operator==(const TransitionGraph&) const = default;
 };
 

@@ -35,6 +35,7 @@ struct QuorumOptions {
   std::uint32_t device_votes = 0;  ///< 0 without a quorum device
   /// last_man_standing or allow_downscale: corosync lowers the expected votes when nodes leave.
   bool shrinks = false;
+  std::uint32_t tie_breaker = 0;  ///< the ID of the node that auto_tie_breaker prefers; 0: none
   bool operator==(const QuorumOptions&) const = default;
 };
 

@@ -14,6 +14,7 @@
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
 #include "core/membership/identity.h"
+#include "core/metrics/role_checks.h"
 #include "core/node/requests.h"
 #include "core/node/versions.h"
 
@@ -78,6 +79,7 @@ Status ClusterRole::start() {
                  " is disarmed when mainstayd dies (its driver lacks the magic close feature), so "
                  "it cannot fence this node");
   }
+  roles_.take_over(system_.loop.steady());
   if (awaits_corosync_conf_) {
     notices_.add(kNoCorosyncConf);
     node_.host().manager.notify("READY=1\nSTATUS=Waiting for corosync.conf");
@@ -230,7 +232,13 @@ std::vector<controller::Effect> ClusterRole::decide(const controller::Event& eve
   if (const auto* closed = std::get_if<controller::LinkClosed>(&event)) {
     relayed_.remove_link(closed->link);
   }
-  return controller_ ? controller_->handle(event, now) : hold_or_refuse(event);
+  if (std::holds_alternative<controller::HandingOver>(event)) {
+    roles_.hand_over(moment());
+  }
+  std::vector<controller::Effect> effects =
+      controller_ ? controller_->handle(event, now) : hold_or_refuse(event);
+  roles_.observe(effects);
+  return effects;
 }
 
 void ClusterRole::release_early_requests() {
@@ -404,6 +412,8 @@ void ClusterRole::on_request(std::uint64_t id, ipc::Request&& request, const Pee
                   Errc::unsupported,
                   "a remote node cannot relay this request. Run the command on a cluster node")});
     }
+  } else if (const auto* role = std::get_if<ipc::QueryRole>(&request)) {
+    answer(id, role_reply(role->resource, peer));
   } else if (std::holds_alternative<ipc::QueryCounters>(request)) {
     answer(id, {.detail = counters_.text()});
   } else {
@@ -425,6 +435,23 @@ void ClusterRole::answer(std::uint64_t id, ipc::Reply reply) {
   node_.host().clients.answer(id, std::move(reply));
 }
 
+RoleAnswers::Moment ClusterRole::moment() const {
+  return {cib(), controller(), system_.loop.steady(),
+          parts_.has_corosync ? std::optional(engine_.until_missed()) : std::nullopt};
+}
+
+ipc::Reply ClusterRole::role_reply(const std::string& resource, const Peer& peer) {
+  // A remote node must not get the answer of this one, and ACLs may hide the resource.
+  const bool may_ask = peer.remote_node.empty() && !cib::is_restricted(cib(), peer.user);
+  const std::optional<cib::Serving> state =
+      may_ask ? roles_.answer(resource, moment()) : cib::Serving::stopped;
+  if (!state) {
+    return {.error = fail(Errc::not_found,
+                          "bundle/clone/group/resource '" + resource + "' does not exist")};
+  }
+  return {.detail = std::string(metrics::serving_text(*state))};
+}
+
 ipc::ClusterStatus ClusterRole::status(bool is_restricted) {
   controller::ClusterInfo info;
   if (controller_) {
@@ -440,6 +467,8 @@ ipc::ClusterStatus ClusterRole::status(bool is_restricted) {
   static_cast<model::ClusterStatus&>(status) = static_cast<const model::ClusterStatus&>(info);
   status.private_attributes = attributes_outside_cib(info, is_restricted);
   status.membership = parts_.has_corosync || awaits_corosync_conf_ ? "corosync" : "standalone";
+  status.has_quorum_rules = true;
+  status.is_device_silent = parts_.membership.is_device_silent();
   status.notices = notices(info);
   status.daemon_version = node_.settings().version;
   status.fencings = std::move(info.fencings);

@@ -19,6 +19,7 @@
 #include "core/node/notices.h"
 #include "core/node/relayed_requests.h"
 #include "core/node/rest_policy.h"
+#include "core/node/role_answers.h"
 #include "core/node/stored_cib.h"
 #include "core/node/subscribers.h"
 #include "core/os/worker.h"
@@ -90,6 +91,8 @@ class ClusterRole final : public Role, private membership::Listener {
   const cib::Document& cib() const {
     return controller_ ? controller_->cib() : stored_.loaded.document;
   }
+  RoleAnswers::Moment moment() const;
+  ipc::Reply role_reply(const std::string& resource, const Peer& peer);
   ipc::ClusterStatus status(bool is_restricted);
   std::vector<std::string> notices(const controller::ClusterInfo& info);
   void answer(std::uint64_t id, ipc::Reply reply);
@@ -119,6 +122,7 @@ class ClusterRole final : public Role, private membership::Listener {
 
   RelayedRequests relayed_{system_.loop, parts_.links, *this};
   Subscribers subscribers_;
+  RoleAnswers roles_{system_.files, node_.settings().run_dir};
   Audit audit_;
   HistoryLog history_;
   alerts::AlertAgents alert_agents_;

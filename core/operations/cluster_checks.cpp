@@ -9,6 +9,7 @@
 #include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/unit_triggers.h"
 #include "core/fencing/fencing_config.h"
 #include "core/forecast/fencing_faults.h"
@@ -307,6 +308,12 @@ Finding hazard_finding(const std::string& hazard) {
 
 Findings check_configuration(const forecast::Situation& cluster) {
   Findings findings = check_fencing_setup(cluster);
+  if (cib_edit::property(cluster.cib, "self-healing").empty()) {
+    findings.push_back({Check::configuration, Severity::notice, "",
+                        "self-healing is not set, so a resource that fails to start stays stopped "
+                        "until an administrator cleans it up",
+                        "Run: mainstay property set self-healing=true"});
+  }
   for (const std::string& line : report::verify_cib(cluster.cib, "cib", cluster.now).lines) {
     const std::size_t text = line.find(": ");
     const bool is_error = line.find("\terror: ") != std::string::npos;

@@ -252,10 +252,23 @@ Findings check_corosync_files(const Hosts& members, const std::string& reference
   return findings;
 }
 
-Findings check_start_at_boot(const Hosts& members) {
+Findings check_start_at_boot(const Hosts& members, bool acts_alone) {
   Findings findings;
   const bool any_starts =
       std::ranges::any_of(members, [](const auto& host) { return host.second.starts_at_boot; });
+  if (any_starts && acts_alone) {
+    findings.push_back(
+        {Check::units, Severity::notice, "",
+         "the cluster starts at boot, and a node needs no other node for quorum. During a network "
+         "partition, the nodes would fence each other in turn",
+         "Use wait_for_all=1 and a no-quorum-policy other than ignore, or run: mainstay cluster "
+         "disable --all"});
+  } else if (!any_starts && !acts_alone && !members.empty()) {
+    findings.push_back({Check::units, Severity::notice, "",
+                        "the cluster does not start at boot, so a node does not rejoin by itself "
+                        "after a power loss or fencing",
+                        "Run: mainstay cluster enable --all"});
+  }
   for (const auto& [node, facts] : members) {
     if (any_starts && !facts.starts_at_boot) {
       findings.push_back(

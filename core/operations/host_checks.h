@@ -38,8 +38,9 @@ Findings check_free_ports(const Hosts& hosts, const CorosyncLinks& links);
 /// `members` are the hosts that corosync.conf lists. `reference` is preferred if versions tie.
 Findings check_corosync_files(const Hosts& members, const std::string& reference, bool needs_key);
 
-/// Members that do not start the cluster at boot although others do.
-Findings check_start_at_boot(const Hosts& members);
+/// Members that do not start the cluster at boot. `acts_alone`: a node that boots without contact
+/// to the others would fence them.
+Findings check_start_at_boot(const Hosts& members, bool acts_alone);
 
 /// Whether all members have the same secret for remote nodes. `reference` breaks a tie.
 Findings check_remote_secret(const Hosts& members, const std::string& reference);

@@ -12,48 +12,22 @@
 #include "core/cib/value_kind.h"
 #include "core/client/change_wait.h"
 #include "core/client/progress_line.h"
-#include "core/corosync_conf/corosync_conf_line.h"
 #include "core/hosts/confirmation.h"
-#include "core/procedures/host_inspection.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli {
 namespace {
 
-using corosync_conf::ConfSection;
-
 constexpr Duration kWatchTick{500};
 constexpr Duration kReplicationGrace = std::chrono::minutes(2);
 
-std::uint32_t conf_number(const ConfSection& section, const char* name, std::uint32_t usual) {
-  // auto_tie_breaker_node can be a list, of which the first counts here.
-  const std::string value = section.value_of(name);
-  return corosync_conf::parse_conf_number(value.substr(0, value.find(' '))).value_or(usual);
-}
-
-/// The daemon reports the members, and corosync.conf has the rules of votequorum(5).
-std::set<std::string> quorum_critical_nodes(model::View view) {
-  ConfSection conf = cluster_conf_here().value_or(ConfSection());
-  for (const ConfSection* node : conf.section("nodelist").sections("node")) {
-    view.votes[conf_number(*node, "nodeid", 0)] = conf_number(*node, "quorum_votes", 1);
-  }
-  ConfSection& quorum = conf.section("quorum");
-  view.quorum.two_node = conf_number(quorum, "two_node", 0) != 0 && view.configured.size() == 2;
-  if (const ConfSection& device = quorum.section("device"); !device.value_of("model").empty()) {
-    view.quorum.device_votes =
-        conf_number(device, "votes", static_cast<std::uint32_t>(view.all_votes() - 1));
-  }
-  std::uint32_t tie_breaker = 0;
-  if (conf_number(quorum, "auto_tie_breaker", 0) != 0 && !view.configured.empty()) {
-    const bool is_highest = quorum.value_of("auto_tie_breaker_node") == "highest";
-    tie_breaker = conf_number(quorum, "auto_tie_breaker_node",
-                              (is_highest ? view.configured.back() : view.configured.front()).id);
-    view.quorum.two_node = false;
-  }
-  std::set<std::string> needed = forecast::needed_for_quorum(view, tie_breaker);
-  for (const model::Node& host : view.hosts) {
-    // Only corosync can report whether the quorum device casts its vote.
-    if (view.quorum.device_votes > 0 && quorum_loss({host.name})) {
+std::set<std::string> quorum_critical_nodes(const model::ClusterStatus& cluster) {
+  std::set<std::string> needed =
+      cluster.has_quorum_rules ? forecast::needed_for_quorum(cluster) : std::set<std::string>();
+  for (const model::Node& host : cluster.view.hosts) {
+    // The daemon learns of the quorum device's vote only every few seconds.
+    if ((!cluster.has_quorum_rules || cluster.view.quorum.device_votes > 0) &&
+        quorum_loss({host.name})) {
       needed.insert(host.name);
     }
   }
@@ -85,9 +59,12 @@ TimePoint monotonic_now() {
 }
 
 forecast::Situation situation_of(const Snapshot& snapshot, const model::ClusterState& state) {
-  return {
-      snapshot.cib, state, snapshot.now, cib_edit::local_node(snapshot),
-      snapshot.cluster ? quorum_critical_nodes(snapshot.cluster->view) : std::set<std::string>()};
+  return {snapshot.cib,
+          state,
+          snapshot.now,
+          cib_edit::local_node(snapshot),
+          snapshot.cluster ? quorum_critical_nodes(*snapshot.cluster) : std::set<std::string>(),
+          snapshot.cluster && snapshot.cluster->is_device_silent};
 }
 
 forecast::Health health_in(const Observation& now) {

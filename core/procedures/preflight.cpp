@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
@@ -46,10 +47,13 @@ struct CheckScope {
   bool is_knet = true;
   bool needs_key = false;
   bool needs_secret = false;
+  bool acts_alone = false;    ///< see check_start_at_boot()
   std::string unprobed = {};  ///< why the ports are not probed
 };
 
 void add_configured_links(CheckScope& scope, corosync_conf::ConfSection conf) {
+  scope.acts_alone = conf.section("quorum").value_of("two_node") == "1" &&
+                     conf.section("quorum").value_of("wait_for_all") == "0";
   const corosync_conf::ConfSection& totem = conf.section("totem");
   scope.is_knet = cib::is_one_of(totem.value_of("transport"), {"", "knet"});
   scope.needs_key = !cib::is_one_of(totem.value_of("crypto_hash"), {"", "none"}) ||
@@ -245,7 +249,7 @@ Strings check_hosts(CheckReport& report, CheckScope scope, Way way) {
   if (scope.needs_secret) {
     report.add(operations::check_remote_secret(hosts, own == scope.members.end() ? "" : *own));
   }
-  report.add(operations::check_start_at_boot(hosts));
+  report.add(operations::check_start_at_boot(hosts, scope.acts_alone));
   return responding(hosts);
 }
 
@@ -301,6 +305,8 @@ Result<CheckReport> check_nodes(const Invocation& invocation, const Strings& wor
     scope->unprobed = "Not needed: all nodes are corosync members over the only link";
   }
   scope->needs_secret = at && !cib::remote_definitions(at->cib).empty();
+  scope->acts_alone |= at && scope->members.size() > 1 &&
+                       cib::cluster_option(at->cib, "no-quorum-policy") == "ignore";
   CheckReport report{.nodes = scope->nodes};
   Strings members = check_hosts(report, *scope, way);
   if (scope->members.empty() && at && at->cluster && words.empty()) {

@@ -38,7 +38,7 @@ InstancesByName resources_with_trouble(const model::ClusterState& state) {
   }
   for (int index = 0; !named.empty() && index < static_cast<int>(state.resources.size()); ++index) {
     const model::Resource& resource = state.resource(index);
-    const auto found = named.find(resource.unique ? resource.id : resource.base);
+    const auto found = named.find(resource.name_in_history());
     if (found != named.end() && resource.variant == model::Variant::primitive &&
         !resource.removed) {
       found->second.push_back(index);
@@ -110,6 +110,7 @@ class SetbackSearch {
     const model::Resource& resource = state_.resource(instances.front());
     setback.agent = resource.agent;
     setback.is_enabled = resource.target_role != model::Role::stopped;
+    setback.is_healed = resource.clears_own_failures();
     setback.has_spare_instance =
         instances.size() > 1 && std::ranges::any_of(instances, [this](int index) {
           return state_.resource(index).running_on.empty() || state_.resource(index).failed;

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../reference/config.schema.json
 # Apache with a virtual IP address. Prepare the nodes as described in ../getting-started.md.
+properties:
+  self-healing: true
 resources:
   ipmi-node1:
     agent: stonith:fence_ipmilan

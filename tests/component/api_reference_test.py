@@ -49,7 +49,8 @@ sed -E 's/^(<.>)?/1766584800.123456 node1 mainstayd[1]: /' '{log}'
 
 # node2 is lost and must be fenced. Web has reached its migration threshold, the start of Mail is pending, and Old is an orphan.
 CIB = """<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" admin_epoch="0" epoch="9" num_updates="0" have-quorum="1" dc-uuid="1">
-<configuration><crm_config/><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes><resources>
+<configuration><crm_config><cluster_property_set id="options"><nvpair id="healing" name="self-healing" value="true"/>
+</cluster_property_set></crm_config><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes><resources>
   <primitive id="Fence" class="stonith" type="fence_example"/>
   <group id="Site">
     <primitive id="Web" {dummy}><operations><op id="Web-monitor" name="monitor" interval="10s"/></operations></primitive></group>

@@ -14,6 +14,7 @@ set(night_first_month_parameters getting_started haproxy pgsql mariadb redis drb
 set(night_generated_parity_parameters 2 3 remote notify2 notify3)
 set(night_host_interruptions_parameters SIGINT SIGKILL node administrator)
 set(night_partial_agents_parameters bookworm trixie sid)
+set(night_self_healing_parameters 2 3 events)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
 # `./test --gate` runs these, and shorter runs of the fault injection.
@@ -29,6 +30,8 @@ list(JOIN alone "|" alone)
 set(night_fault_injection_random 35 1 --days 5)
 set(night_generated_parity_random 20 20 --runs 5)
 set(night_power_cuts_random 30 1 --power-cuts 10)
+set(night_self_healing_2_random 60 1 --days 50)
+set(night_self_healing_3_random 60 1 --days 50)
 set(night_soak_random 0 1)
 foreach(suite bookworm trixie sid)
   set(night_apache_${suite}_random 20 25 --sequences 25)
@@ -102,7 +105,7 @@ set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY 
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
-  night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
+  night_load_balancer night_quorum_votes night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
   night_first_month_haproxy night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
 
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.

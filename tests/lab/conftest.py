@@ -26,9 +26,9 @@ def pytest_addoption(parser):
     add("--keep", action="store_true", help="leave the hosts running and print how to log in")
     add("--released", default=f"{ROOT}/../shared/released", metavar="DIRECTORY",
         help="upgrade: contains the packages of 0.1.0, and those of each later release in a subdirectory such as 0.3.0")
-    add("--seed", type=int, help="fault_injection, soak (default: random); generated_parity, apache: seed of the first run (default: 1)")
+    add("--seed", type=int, help="fault_injection, self_healing, soak (default: random); generated_parity, apache: first seed (default: 1)")
     add("--sequences", type=int, default=100, help="apache: number of generated sequences (default: 100)")
-    add("--days", type=int, default=25, help="fault_injection: number of runs (default: 25)")
+    add("--days", type=int, default=25, help="fault_injection: number of runs; self_healing: number of faults (default: 25)")
     add("--day", type=int, help="fault_injection: only the run with this number")
     add("--soak-minutes", type=int, default=120, help="soak: its duration (default: 120)")
     add("--runs", type=int, default=15, help="generated_parity: number of runs (default: 15)")

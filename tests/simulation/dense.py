@@ -152,7 +152,27 @@ def outages(s):
         s.lines.append(f"+100000ms {s.member()} resource cleanup")
 
 
-FAMILIES = (lost_state, lost_target, failed_action, failed_container, overlapping_commands, outages)
+def healing(s):
+    """With self-healing, starts and monitors fail for a while on some nodes. No administrator cleans up, and nothing moves back."""
+    s.settings += ["self-healing=true", f"prefer={s.member()}"]
+    s.maybe(0.3, "stickiness=100", "group=true", "promotable=true", "watched=true", "action-time=2000")
+    resources = ["A", "A", "ipmi", *["B"] * ("group=true" in s.settings), *["DB"] * ("promotable=true" in s.settings)]
+    nodes = s.members + ([s.add_outsider()[0]] if s.random.random() < 0.2 else [])
+    if s.random.random() < 0.25:
+        s.lines.append("setup " + s.pick("resource meta A migration-threshold=1", "resource meta A migration-threshold=2",
+                                         "property set start-failure-is-fatal=false", "resource op defaults update record-pending=false"))
+    s.lines.append(f"+30000ms {s.member()} false-hint A")
+    for resource in s.some((1, 1, 2), lambda: s.pick(*resources)):
+        fault = s.pick("agent-exit start 1", "agent-exit start 1", "agent-exit start 5", "agent-exit start 6", "service-fragile")
+        fault = "device-unreachable" if resource == "ipmi" else fault
+        s.add_steps([f"{node} {fault} {resource} for {s.pick(2500, 15000, 70000, 200000)}ms" for node in nodes if s.random.random() < 0.7])
+        s.add_steps([f"{s.member()} " + ("resource update ipmi size=3" if resource == "ipmi" else f"service-crash {resource}")])
+    s.add_steps(s.some((0, 1, 1, 2), lambda: f"{s.member()} " + s.pick(
+        "restart", "restart --all", "daemon-crash", "node standby", "power-loss for 20000ms", "partition for 20000ms", "resource refresh")))
+    s.lines.append(f"+400000ms {s.member()} false-hint A")
+
+
+FAMILIES = (lost_state, lost_target, failed_action, failed_container, overlapping_commands, outages, healing)
 
 
 def scenario_of(seed):

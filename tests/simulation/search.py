@@ -115,6 +115,10 @@ def never_ends(oracle, text):
 def as_read_by_pacemaker(cib):
     """Adds what the controller of Pacemaker records, and the defaults that differ in 2.1."""
     say_defaults(cib)
+    if cib.find("configuration/crm_config//nvpair[@name='self-healing'][@value='true']") is not None:
+        defaults = cib.find("configuration/rsc_defaults")
+        defaults = child(cib.find("configuration"), "rsc_defaults") if defaults is None else defaults
+        child(child(defaults, "meta_attributes", id="of-healing"), "nvpair", id="of-healing-1", name="resource-stickiness", value="1")
     cib.attrib.pop("unprobed-are-active", None)  # The last run may have been the alternative of the plan.
     cib.attrib.pop("leaving-alone", None)  # Pacemaker's schema lacks it. Such a node has no quorum, and is shutting down.
     # No member can reach a lost remote node. In Pacemaker, the failed starts of its connection have banned it from all of them.

@@ -22,7 +22,7 @@ OF_A_DISTRIBUTION = re.compile(
 # The directories that a directory may include besides itself. A directory that is missing here fails the test.
 BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
-DECISIONS = CIB + ["core/scheduler", "core/fencing", "core/planner"]
+DECISIONS = CIB + ["core/scheduler", "core/fencing", "core/planner", "core/healing"]
 TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/forecast", "core/report"]
 OS = ["core/timer", "core/os"]
 PARTS = OS + ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
@@ -41,6 +41,7 @@ LAYERS = {
     "core/scheduler": CIB,
     "core/fencing": CIB + ["core/scheduler"],
     "core/planner": CIB,
+    "core/healing": CIB + ["core/scheduler"],
     "core/timer": VALUES,
     "core/os": BASE + ["core/timer"],
     "core/controller": DECISIONS,
@@ -80,18 +81,19 @@ ROOMS = {
 # In which product folders a costly or telling library header may be seen, also by way of our own headers.
 LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", *COMMAND,
-                      "core/forecast/", "core/history/", "core/operations/",
+                      "core/forecast/", "core/healing/", "core/history/", "core/operations/",
                       "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/transition/scheduler.cpp", "core/config_yaml/"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
-    r"boost/asio.*": ("core/os/linux/", "core/executor/host/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
+    r"boost/asio.*": ("core/os/linux/", "core/executor/host/", "core/daemon/", "core/ipc/", "core/metrics/connection.cpp",
                       "core/http/client.cpp", "core/api/", *COMMAND, "core/remote/", "plugins/"),
     # The node and its parts reach the operating system only through interfaces, so that the simulation can run them.
     r"fcntl\.h|poll\.h|sys/(socket|stat|wait|ioctl|inotify)\.h": (
         "core/base/", "core/http/", "core/os/linux/", "core/agent/", "core/remote_key/", "core/cib_store/cib_store.cpp", "core/executor/host/",
-        "core/membership/corosync_main.cpp", "core/ipc/", "core/metrics/main.cpp", "core/alerts/agent_main.cpp", "core/daemon/",
+        "core/membership/corosync_main.cpp", "core/ipc/", "core/metrics/main.cpp", "core/metrics/connection.cpp",
+        "core/alerts/agent_main.cpp", "core/daemon/",
         "core/remote/", "core/corosync_conf/", "core/api/", *COMMAND, "netlink/", "plugins/", "ocf-compat/"),
     r"boost/asio/ssl.*": ("core/api/transport/",),
-    r"boost/beast.*": ("core/http/client.cpp", "core/api/transport/", "core/metrics/main.cpp"),  # one client, and the servers
+    r"boost/beast.*": ("core/http/client.cpp", "core/api/transport/", "core/metrics/connection.cpp"),  # one client, and the servers
     r"openssl/.*": ("core/http/", "core/remote/tls_link.cpp", "core/api/transport/", "plugins/fence_redfish/"),
     r"security/pam.*": ("core/api/session/password",),
     r"boost/dll.*": ("core/executor/host/",),
@@ -104,7 +106,8 @@ LIBRARIES = {
 BANNED = [
     ("the clock is read only where time enters", r"\b(steady_clock|high_resolution_clock)::now\b",
      (*COMMAND, "core/executor/host/", "core/os/linux/asio_loop", "core/api/server/gate_main.cpp",
-      "core/api/session/session_main.cpp", "core/api/transport/connections.cpp", "core/ipc/daemon_client.cpp", "core/metrics/main.cpp",
+      "core/api/session/session_main.cpp", "core/api/transport/connections.cpp", "core/ipc/daemon_client.cpp",
+      "core/metrics/connection.cpp", "core/metrics/queries.cpp",
       "core/api/transport/host_client.cpp", "core/http/connection.cpp",
       "core/base/process.cpp", "core/membership/corosync_main.cpp", "plugins/", "ocf-compat/",
       "core/agent/mainstay_agent_descriptor.h", "core/agent/mainstay_agent_values.h", "tests/unit/agent/tools_test.cpp",
@@ -123,7 +126,9 @@ BANNED = [
     ("a shell as a helper", r"\b(system|popen)\s*\(", ("tests/",)),
     ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(",
      # An agent host is small, and posix_spawn can neither detach a service nor set a parent-death signal.
-     ("core/agent/mainstay_agent_program.h", "core/agent/mainstay_agent_service.h", "core/remote/container_init.cpp", "tests/")),
+     # mainstay-metrics is small before its queries, and an exec would double the time of a load balancer's check.
+     ("core/agent/mainstay_agent_program.h", "core/agent/mainstay_agent_service.h", "core/remote/container_init.cpp",
+      "core/metrics/main.cpp", "core/metrics/connection.cpp", "tests/")),
     ("another way to start a process: start_child()", r"\bposix_spawnp?\b", ("core/base/child_process.cpp", "tests/")),
     ("another parser of numbers: core/base/number.h", r"\bfrom_chars\b",
      # The installed headers must stand alone. The other files are those of 0.1.0.

@@ -517,6 +517,7 @@ Transition* DesignatedController::install(Result<planner::Plan> made) {
   own.announcements.skip_repeated(transition);
   own.logged = false;
   own.setbacks.restart();
+  SetbackReview::ban_flapping(node_, transition.graph().healing);
   arm_recheck(transition.graph().recheck_at);
   return &transition;
 }

@@ -185,7 +185,10 @@ bool Outages::end_if_over(Context& node, const model::Setback& setback, const Si
   if (passing < (works ? hold_down : Duration{0})) {
     return false;
   }
-  cib::Change change = cib::failure_removal(node.cib(), site.node, setback.resource);
+  // Self-healing lifts the ban later, and only if that moves nothing.
+  cib::Change change = works && setback.is_healed
+                           ? cib::Change()
+                           : cib::failure_removal(node.cib(), site.node, setback.resource);
   change.push_back(cib::attribute_removal(site.node, model::outage_attribute(setback.resource)));
   if (is_needed) {
     probe_everywhere(change, node.cib(), setback);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The DC's work between transitions: it lifts the bans whose cause has passed.
+// The DC's work between transitions: it lifts the bans whose cause has passed, and takes the steps
+// of self-healing.
 #pragma once
 
 #include <optional>
@@ -18,6 +19,8 @@ class SetbackReview {
     due_ = TimePoint{};
     is_new_ = true;
   }
+  /// Call it for each new transition, before its first action is sent.
+  static void ban_flapping(Context& node, const model::HealingSteps& steps);
   void take_check(Context& node, const OperationResult& check);
   /// Does what is due, and arms Timer::setbacks. The newest transition must be up to date.
   void run(Context& node, const Transitions& transitions, const Outages::Forecast& forecast);

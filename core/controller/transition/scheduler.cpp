@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/controller/transition/scheduler.h"
 
+#include <algorithm>
 #include <new>
 
 #include <pugixml.hpp>
 
+#include "core/healing/steps.h"
 #include "core/planner/planner.h"
 #include "core/scheduler/place/placement.h"
 #include "core/scheduler/read/reader.h"
@@ -34,6 +36,12 @@ Scheduler real_scheduler(Explainer explain, Reasons* reasons) {
         *reasons = explain(*state, trace, graph);
       }
       graph.setbacks = scheduler::find_setbacks(*state);
+      healing::Decision healing = healing::decide(document, *state, graph, now);
+      graph.healing = std::move(healing.steps);
+      if (healing.recheck_at) {
+        graph.recheck_at =
+            std::min(graph.recheck_at.value_or(WallTime::max()), *healing.recheck_at);
+      }
       return graph;
     } catch (const std::bad_alloc&) {
       return fail(Errc::limit_exceeded,

@@ -48,6 +48,7 @@ enum class Feature {
   lineage,         ///< the ancestry of a configuration decides a join round
   resumed_state,   ///< failures outlast a restart, and a cluster continues from its last snapshot
   resumed_connections,  ///< a connection that was stopped for lack of quorum returns with it
+  self_healing,         ///< the DC retries failed resources, and clears recovered failures
 };
 
 constexpr int level_of(Feature feature) {
@@ -88,6 +89,7 @@ constexpr int level_of(Feature feature) {
     case Feature::lineage:
     case Feature::resumed_state:
     case Feature::resumed_connections:
+    case Feature::self_healing:
       return 5;
   }
   return kLevel;

@@ -11,6 +11,7 @@
 #include "core/report/plan/reason_text.h"
 #include "core/report/plan/score_text.h"
 #include "core/report/plan/waits.h"
+#include "core/report/status/healing_text.h"
 #include "core/report/status/status_text.h"
 #include "core/scheduler/schedule.h"
 
@@ -144,6 +145,19 @@ Explanation explain_one(const ClusterState& state, int index,
   return out;
 }
 
+/// The sites of an anonymous clone belong to the instance on their node, or to the stopped ones.
+Strings healing_of(const ClusterState& state, const HealingSites& sites, const Resource& resource) {
+  Strings lines;
+  for (int node = 0; !sites.empty() && node < std::ssize(state.nodes); ++node) {
+    const healing::Site* const site = site_of(sites, resource, node);
+    if (site != nullptr && (resource.unique || resource.running_on.empty() ||
+                            std::ranges::count(resource.running_on, node) > 0)) {
+      std::ranges::move(healing_lines(state, *site), std::back_inserter(lines));
+    }
+  }
+  return lines;
+}
+
 /// A chain of one link would only repeat the scores.
 std::string causes_text(const std::vector<CauseLink>& causes) {
   if (causes.size() < 2) {
@@ -188,6 +202,7 @@ Result<std::vector<Explanation>> explain(const ClusterState& state, const std::s
   for (const model::Decision& decision : graph.decisions) {
     decisions.emplace(decision.subject, &decision);
   }
+  const HealingSites sites = healing::find_sites(state);
   std::vector<Explanation> out;
   out.reserve(primitives.size());
   for (const int index : primitives) {
@@ -197,6 +212,7 @@ Result<std::vector<Explanation>> explain(const ClusterState& state, const std::s
     }
     out.push_back(explain_one(state, index, trace, reasons, changes));
     out.back().causes = chains.of(index);
+    out.back().healing = healing_of(state, sites, state.resource(index));
     if (cluster != nullptr) {
       out.back().waits = waits_of(state, graph, *cluster, index);
     }
@@ -218,6 +234,7 @@ std::string explanation_text(const std::vector<Explanation>& explanations) {
       text += "  " + decide_role(one) + "\n";
     }
     text += one.waits.empty() ? "" : "  Waiting for:\n    " + join(one.waits, "\n    ") + "\n";
+    text += one.healing.empty() ? "" : "  " + join(one.healing, "\n  ") + "\n";
     text += one.tie_break.empty() ? "" : "  Tie-break: " + one.tie_break + ".\n";
     text += causes_text(one.causes);
     for (const NodeVerdict& node : one.nodes) {
@@ -266,6 +283,7 @@ std::string explanation_json(const std::vector<Explanation>& explanations) {
                     {"tie_break", one.tie_break},
                     {"causes", causes},
                     {"waits", one.waits},
+                    {"healing", one.healing},
                     {"nodes", nodes}});
   }
   return to_document(json);

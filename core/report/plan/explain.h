@@ -37,6 +37,7 @@ struct Explanation {
   std::string tie_break = {};              ///< empty if the scores alone decided the node
   std::vector<CauseLink> causes = {};      ///< from this resource to the root cause
   std::vector<std::string> waits = {};     ///< the actions and conditions that delay it
+  std::vector<std::string> healing = {};   ///< its flapping, and the next steps of self-healing
 };
 
 /// Every primitive of the resource with this id. Errors: there is no such resource. Pure.

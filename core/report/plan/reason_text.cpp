@@ -165,6 +165,9 @@ std::string phrase(const model::ClusterState& state, const ScoreReason& reason) 
       if (is_outage(state, reason)) {
         return formatted("because {} has an outage that affects {}", node, reason.source);
       }
+      if (reason.resource >= 0 && state.resource(reason.resource).clears_own_failures()) {
+        return formatted("because {} has failed on {}", reason.source, node);
+      }
       return formatted(
           "because {} reached its migration-threshold on {}; clear the failures with 'mainstay "
           "resource cleanup'",

@@ -1,10 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/report/plan/what_if.h"
 
+#include <algorithm>
+#include <iterator>
+
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/forecast/forecast.h"
 #include "core/forecast/prediction.h"
+#include "core/healing/sites.h"
 #include "core/report/plan/decision_text.h"
 #include "core/report/plan/outline.h"
 #include "core/report/plan/score_text.h"
@@ -14,6 +21,19 @@ namespace mainstay::report {
 namespace {
 
 using scheduler::at;
+
+/// A ban that self-healing has kept gives way when its resource has no other node.
+Strings later_retries(const model::ClusterState& state, pugi::xml_node cib, LocalTime now) {
+  if (std::ranges::none_of(healing::find_sites(state), &healing::Site::is_deferred)) {
+    return {};
+  }
+  auto copy = cib::Document::parse(cib_edit::xml_text(cib), "the planned CIB");
+  Strings lines = copy ? forecast::settle(*copy, {}, now).value_or({}).retries : Strings();
+  for (std::string& line : lines) {
+    line = formatted("Self-healing would then try {} again.", line);
+  }
+  return lines;
+}
 
 }  // namespace
 
@@ -25,7 +45,9 @@ Result<std::string> plan_text(const model::ClusterState& before, pugi::xml_node 
     return next.error();
   }
   const DecisionText words(before, next->state, trace);
-  return outline_text(outline_of(next->state, next->graph, words), next->fencing_faults);
+  const Strings retries = later_retries(next->state, cib, now);
+  return outline_text(outline_of(next->state, next->graph, words), next->fencing_faults) +
+         join(retries, "\n") + (retries.empty() ? "" : "\n");
 }
 
 Result<std::string> plan_json(const model::ClusterState& before, pugi::xml_node cib,
@@ -37,6 +59,7 @@ Result<std::string> plan_json(const model::ClusterState& before, pugi::xml_node 
   }
   Strings& warnings = next->graph.warnings;
   warnings.insert(warnings.end(), next->fencing_faults.begin(), next->fencing_faults.end());
+  std::ranges::move(later_retries(next->state, cib, now), std::back_inserter(warnings));
   return graph_json(before, next->state, next->graph, trace, false);
 }
 

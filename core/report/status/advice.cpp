@@ -13,6 +13,7 @@
 #include "core/model/operation_codes.h"
 #include "core/report/name_list.h"
 #include "core/report/shell_word.h"
+#include "core/report/status/healing_text.h"
 #include "core/report/status/procedure_advice.h"
 
 namespace mainstay::report {
@@ -57,10 +58,14 @@ bool is_hopeless(const model::FailedOperation& failed, int node) {
 }
 
 /// The nodes that a resource keeps off, since it has failed there too often or for good.
-Strings closed_nodes(const model::ClusterState& state, int index, const PrimitiveRecord& record) {
+Strings closed_nodes(const StatusView& view, int index, const PrimitiveRecord& record) {
+  const model::ClusterState& state = view.state;
   const model::Resource& resource = state.resource(index);
   Strings closed;
   for (std::size_t node = 0; node < state.nodes.size(); ++node) {
+    if (is_dormant(site_of(view.healing, resource, static_cast<int>(node)))) {
+      continue;
+    }
     const bool too_often = resource.migration_threshold > 0 &&
                            state.nodes[node].failures_of(index) >= resource.migration_threshold;
     if (too_often ||
@@ -73,8 +78,8 @@ Strings closed_nodes(const model::ClusterState& state, int index, const Primitiv
   return closed;
 }
 
-std::string blocked_text(const model::ClusterState& state, int index,
-                         const PrimitiveRecord& record) {
+std::string blocked_text(const StatusView& view, int index, const PrimitiveRecord& record) {
+  const model::ClusterState& state = view.state;
   const model::Resource& resource = state.resource(index);
   if (!resource.blocked || !resource.failed || resource.running_on.empty()) {
     return "";
@@ -86,10 +91,9 @@ std::string blocked_text(const model::ClusterState& state, int index,
       resource.base, state.nodes[node].name, reason_text(record));
 }
 
-std::string closed_text(const model::ClusterState& state, int index,
-                        const PrimitiveRecord& record) {
-  const std::string& base = state.resource(index).base;
-  const Strings closed = closed_nodes(state, index, record);
+std::string closed_text(const StatusView& view, int index, const PrimitiveRecord& record) {
+  const std::string& base = view.state.resource(index).base;
+  const Strings closed = closed_nodes(view, index, record);
   return closed.empty() ? ""
                         : formatted("{} {} on {} because of a failure{}", base,
                                     record.runs ? "cannot run" : "is stopped and cannot start",
@@ -109,9 +113,22 @@ std::set<int> failed_resources(const model::ClusterState& state) {
   return failed;
 }
 
-/// A failed resource stays banned or blocked until an administrator cleans it up. One entry covers
-/// all instances of a clone.
-void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
+/// Whether self-healing has a time for its next step with the resource.
+bool is_healing(const StatusView& view, const model::Resource& resource) {
+  for (int node = 0; node < std::ssize(view.state.nodes); ++node) {
+    const healing::Site* const site = site_of(view.healing, resource, node);
+    if (site != nullptr && site->next && site->next != model::HealingStep::Kind::forget &&
+        !site->is_deferred()) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/// Without self-healing, a failed resource stays banned or blocked until an administrator cleans it
+/// up. One entry covers all instances of a clone.
+void add_failures(const StatusView& view, std::vector<Advice>& all) {
+  const model::ClusterState& state = view.state;
   const std::set<int> failed = failed_resources(state);
   if (failed.empty()) {
     return;
@@ -131,11 +148,13 @@ void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
         continue;
       }
       PrimitiveRecord& record = records[resource.base];
-      const std::string text = record.has_advice ? "" : text_of(state, index, record);
+      const std::string text = record.has_advice ? "" : text_of(view, index, record);
       if (!text.empty()) {
         record.has_advice = true;
         all.push_back(
-            {text + ". After fixing the cause, run", {"resource", "cleanup", resource.base}});
+            {text + (is_healing(view, resource) ? ". No cleanup is required. To try again now, run"
+                                                : ". After fixing the cause, run"),
+             {"resource", "cleanup", resource.base}});
       }
     }
   }
@@ -264,6 +283,9 @@ Advice degradation_advice(const StatusView& view, const Strings& ids, const std:
   if (first.obstacle == forecast::Obstacle::no_fencing) {
     return {text + "To test the fence devices, run", {"check"}};
   }
+  if (first.obstacle == forecast::Obstacle::no_quorum && view.cluster.is_device_silent) {
+    return {text + "To see the votes, run", {"quorum", "status"}};
+  }
   if (first.obstacle == forecast::Obstacle::no_quorum) {
     return {text + "To start the nodes that are offline, run", {"cluster", "start", "--all"}};
   }
@@ -335,9 +357,15 @@ std::vector<Advice> advice(const StatusView& view) {
                    join(lost, ", ")),
          {}});
   }
+  if (view.cluster.is_device_silent && view.cluster.view.quorate) {
+    all.push_back(
+        {"The quorum device gives no vote. Check corosync-qdevice on this node, and the "
+         "connection to its server. For its state, run",
+         {"quorum", "device", "status"}});
+  }
   add_unguarded_tickets(view.state, all);
   add_switched_off(view.state, all);
-  add_failures(view.state, all);
+  add_failures(view, all);
   add_degradations(view, all);
   std::ranges::move(procedure_advice(view), std::back_inserter(all));
   return all;

@@ -9,6 +9,7 @@
 #include "core/model/node_kind.h"
 #include "core/report/name_list.h"
 #include "core/report/status/advice.h"
+#include "core/report/status/healing_text.h"
 #include "core/report/status/resource_tree.h"
 
 namespace mainstay::report {
@@ -142,17 +143,20 @@ std::int64_t last_failure(const ClusterState& state, const Strings& down) {
 }
 
 /// The resources that have failed and run again.
-Strings recovered(const ClusterState& state) {
+Strings recovered(const StatusView& view) {
   std::set<std::string> names;
-  for (const model::FailedOperation& failed : state.failed_operations) {
-    names.insert(state.resource(failed.resource).base);
+  for (const model::FailedOperation& failed : view.state.failed_operations) {
+    const model::Resource& resource = view.state.resource(failed.resource);
+    if (!is_dormant(site_of(view.healing, resource, failed.node))) {
+      names.insert(resource.base);
+    }
   }
   return {names.begin(), names.end()};
 }
 
 /// The conditions that reduce the protection of running resources, as sentences.
 std::string weaknesses(const StatusView& view, const Services& services) {
-  const Strings failed = recovered(view.state);
+  const Strings failed = recovered(view);
   std::string text = failed.empty() ? "" : formatted(" {} failed earlier.", listed(failed));
   text += view.state.options.maintenance_mode ? "" : statement(services.unmanaged, "unmanaged");
   text += statement(services.stopped_devices, "stopped, so fencing may fail");

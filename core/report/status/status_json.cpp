@@ -8,6 +8,7 @@
 #include "core/model/operation_codes.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
+#include "core/report/status/healing_text.h"
 #include "core/report/status/health_summary.h"
 #include "core/report/status/resource_tree.h"
 #include "core/report/status/status_view.h"
@@ -168,7 +169,8 @@ std::string status_json(const StatusView& view) {
                       {"notices", view.cluster.notices},
                       {"daemons", OrderedJson::array()},
                       {"verdict", verdict_json(view)},
-                      {"warnings", warnings_json(view)}};
+                      {"warnings", warnings_json(view)},
+                      {"healing", healing_json(view.state, view.healing)}};
   for (const model::NodeState& node : view.state.nodes) {
     json["nodes"].push_back(node_json(view.state, node, view.cluster.dc));
   }

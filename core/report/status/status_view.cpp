@@ -17,6 +17,7 @@
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
+#include "core/report/status/healing_text.h"
 #include "core/report/status/health_summary.h"
 #include "core/report/status/history_view.h"
 #include "core/report/status/status_text.h"
@@ -237,6 +238,10 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
     view.cluster.notices.push_back(std::move(sentence));
   }
   add_agents_notices(view);
+  view.healing = healing::find_sites(view.state);
+  for (std::string& sentence : healing_notices(view.state, view.healing)) {
+    view.cluster.notices.push_back(std::move(sentence));
+  }
   return view;
 }
 
@@ -256,13 +261,9 @@ void assess_health(StatusView& view, const cib_edit::Snapshot& at) {
   if (at.is_partial) {
     return;
   }
-  // The status lacks two_node and the tie breaker. They matter little once a node is missing.
-  const model::View& members = view.cluster.view;
-  const bool checks_quorum = members.hosts.size() < members.configured.size() &&
-                             members.hosts.size() > 1 && !members.quorum.shrinks;
-  view.health = forecast::health_of(
-      {at.cib, view.state, at.now, view.cluster.self.name,
-       checks_quorum ? forecast::needed_for_quorum(members, 0) : std::set<std::string>()});
+  view.health = forecast::health_of({at.cib, view.state, at.now, view.cluster.self.name,
+                                     forecast::surely_needed_for_quorum(view.cluster),
+                                     view.cluster.is_device_silent});
 }
 
 std::string StatusView::dc_version() const {

@@ -11,6 +11,7 @@
 #include "core/cib_edit/snapshot.h"
 #include "core/cib_edit/words.h"
 #include "core/forecast/health.h"
+#include "core/healing/sites.h"
 #include "core/ipc/protocol.h"
 #include "core/model/cluster_state.h"
 #include "core/report/status/procedure_record.h"
@@ -53,6 +54,7 @@ struct StatusView {
   std::vector<DaemonState> daemons;
   std::optional<ProcedureRecord> unfinished;  ///< of the local node
   forecast::Health health;                    ///< empty without assess_health()
+  std::vector<healing::Site> healing;
   /// How nodes and resources are is not known here yet.
   bool is_joining() const { return cluster.connected && !cluster.synced; }
   /// The version that the DC reports, or else that of the local daemon.

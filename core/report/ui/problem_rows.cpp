@@ -10,6 +10,7 @@
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
+#include "core/report/status/healing_text.h"
 #include "core/report/ui/parts.h"
 #include "core/scheduler/schedule.h"
 
@@ -99,6 +100,9 @@ std::map<int, Strings> failures_by_entry(const StatusView& view, const ResourceT
   };
   std::map<std::tuple<int, std::string, std::string>, Occurrences> kinds;
   for (const model::FailedOperation& failed : view.state.failed_operations) {
+    if (is_dormant(site_of(view.healing, view.state.resource(failed.resource), failed.node))) {
+      continue;
+    }
     const std::string result = failed.status == 0 ? model::exit_code_text(failed.rc)
                                                   : model::status_code_text(failed.status);
     Occurrences& kind = kinds[{

@@ -94,6 +94,7 @@ void read_options(Reading& reading) {
   options.concurrent_fencing = set.flag("concurrent-fencing");
   options.startup_probes = set.flag("enable-startup-probes");
   options.shutdown_lock = set.flag("shutdown-lock");
+  options.self_healing = set.flag("self-healing");
   options.have_quorum = is_true(attr(reading.cib, "have-quorum"));
   options.quorum_policy =
       read_quorum_policy(set.text("no-quorum-policy"), options.fencing_enabled,

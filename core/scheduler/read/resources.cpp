@@ -83,7 +83,10 @@ void Builder::read_common(Resource& resource) const {
   };
   resource.container = get("container");
   resource.priority = parse_score(get("priority"));
-  resource.stickiness = parse_score(get("resource-stickiness"));
+  resource.self_healing = read_bool(resource.meta, "self-healing", options.self_healing);
+  // Without stickiness, a retry could move other resources only to balance the nodes.
+  const std::string& stickiness = get("resource-stickiness");
+  resource.stickiness = stickiness.empty() && resource.self_healing ? 1 : parse_score(stickiness);
   resource.critical = read_bool(resource.meta, "critical", true);
   resource.notify = read_bool(resource.meta, "notify", false);
   resource.allow_migrate =

@@ -67,6 +67,28 @@ TEST_F(Metrics, TellOfTheClusterToPrometheus) {
                     HasSubstr("mainstay_membership_changes_total 0\n")));
 }
 
+TEST_F(Metrics, AnswerTheChecksOfLoadBalancers) {
+  const auto code = [this](const std::string& method, const std::string& path) {
+    const std::string answer = answer_to(method + " /resources/" + path + " HTTP/1.0\r\n\r\n");
+    EXPECT_TRUE(method == "POST" || answer.ends_with("\r\n\r\n")) << answer;
+    return answer.substr(9, 3);
+  };
+  type(dummy("D1"));
+  for (const char* method : {"GET", "HEAD", "OPTIONS"}) {
+    EXPECT_EQ(code(method, "D1/started?from=balancer"), "200");
+    EXPECT_EQ(code(method, "D1/promoted"), "503");
+    EXPECT_EQ(code(method, "D1/unpromoted"), "503");
+  }
+  for (const char* path : {"D2/started", "D1/stopped", "D1/unknown", "D1", "/started",
+                           "D1/started/", "D%31/started", "D1\xff/started"}) {
+    EXPECT_EQ(code("GET", path), "404") << path;
+  }
+  EXPECT_EQ(code("GET", std::string(2000, 'x') + "/started"), "404");
+  EXPECT_EQ(code("POST", "D1/started"), "405");
+  type("resource disable D1 --wait=60");
+  EXPECT_EQ(code("GET", "D1/started"), "503");
+}
+
 TEST_F(Metrics, RefuseWhatIsNoQuestionForThem) {
   EXPECT_THAT(answer_to("GET / HTTP/1.1\r\nHost: x\r\n\r\n"), StartsWith("HTTP/1.1 404 "));
   EXPECT_THAT(answer_to("POST /metrics HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"),

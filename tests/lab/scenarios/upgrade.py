@@ -192,6 +192,7 @@ class Upgrade:
         host = self.lab.hosts[node]
         shutil.copy(self.new, f"{host.root}/root/")
         before = host.run("systemctl show mainstayd -p MainPID --value").out
+        has_metrics = host.run("systemctl enable --now mainstay-metrics.socket", check=False).code == 0
         self.admin.type(node, self.install, timeout=300)
         if self.from_first:
             self.restart_first_release(node, before)
@@ -202,6 +203,8 @@ class Upgrade:
             self.admin.type(node, "mainstay status", expect=rf"different versions.*{self.last} runs {re.escape(self.release)}\b")
         if node != self.last and not self.from_first:  # 0.1.0 does not report its version.
             self.admin.type_until(node, "mainstay status", expect=r"(?s)(\S+) runs ([\d.]+\d)\b.*Current DC: \1 \(version \2\)")
+        if has_metrics:  # The socket was opened with the unit file of the earlier release.
+            self.admin.type(node, "curl -sS --fail localhost:9664/metrics | grep ^mainstay_synced", expect=" 1$")
         self.change(node)
         self.settled(node)
 

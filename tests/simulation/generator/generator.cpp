@@ -35,6 +35,7 @@ class Generator {
     maybe(45, "agents", {"plugin", "plugin", "partial"});
     maybe(25, "slow-rings");
     maybe(scenario_.setting("quorum") == "device" ? 40 : 0, "device-time", {"1000", "3000"});
+    maybe(15, "self-healing");
     return std::move(scenario_);
   }
 

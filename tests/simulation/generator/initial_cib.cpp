@@ -196,6 +196,7 @@ test::NvPairs properties(const Scenario& scenario) {
   return non_empty({{"stonith-enabled", has_fencing(scenario) ? "" : "false"},
                     {"stonith-watchdog-timeout",
                      has_watchdog(scenario) ? formatted("{}s", 2 * kWatchdogTimeout.count()) : ""},
+                    {"self-healing", scenario.setting("self-healing")},
                     {"batch-limit", scenario.setting("batch-limit")},
                     {"stonith-action", scenario.setting("stonith-action")},
                     {"fence-reaction", scenario.setting("fence-reaction")},
@@ -240,6 +241,11 @@ bool has_fencing(const Scenario& scenario) {
 
 bool can_fence(const Scenario& scenario) {
   return has_fencing(scenario) && scenario.setting("old-level") != "0";
+}
+
+bool heals_itself(const Scenario& scenario) {
+  return scenario.has("self-healing") && !scenario.has("old-level") &&
+         !scenario.sets("self-healing=false") && !scenario.sets("failure-timeout=");
 }
 
 bool has_watchdog(const Scenario& scenario) {

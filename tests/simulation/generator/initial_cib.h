@@ -28,6 +28,8 @@ bool has_fencing(const Scenario& scenario);
 /// The first release has no fencing.
 bool can_fence(const Scenario& scenario);
 bool has_watchdog(const Scenario& scenario);
+/// Whether self-healing clears the failures of every resource, during the whole run.
+bool heals_itself(const Scenario& scenario);
 /// The ids of the fabric fence devices. Each one controls one path to the shared data.
 Args fabric_devices(const Scenario& scenario);
 /// The ids of the primitives that steps may name.

@@ -22,7 +22,8 @@ constexpr std::string_view kSettings =
     "failure-timeout fence-delay fence-reaction fencing group guest host-name monitor-tolerance "
     "no-quorum-policy node1-votes nodes old-from old-level on-fail pairs plan-time prefer "
     "priority-fencing-delay promotable quorum random-fence-delay reconnect reloadable remotes "
-    "rule services silent-monitors silent-starts slow-rings start-delay stickiness stonith-action "
+    "rule self-healing services silent-monitors silent-starts slow-rings start-delay stickiness "
+    "stonith-action "
     "timeout "
     "unconfigured unfenceable-remotes unkillable waive watched";
 

@@ -89,6 +89,7 @@ bool Causes::is_harmless(const Args& args) const {
 }
 
 void Causes::extend(Duration duration) {
+  only_heals_ = false;
   last_activity_ = std::max(last_activity_, world_.loop.now() + duration);
 }
 
@@ -247,8 +248,9 @@ void Causes::forget_if_settled() {
       world_.plans.configurations().back().manages_everything() &&
       !world_.administrator.is_busy() && has_settled()) {
     world_.trace("the cluster has settled");
-    std::ranges::copy_if(resources_, std::inserter(failed_, failed_.end()),
-                         [this](const std::string& id) { return has_died_unseen(world_, id); });
+    const auto is_unseen = [this](const std::string& id) { return has_died_unseen(world_, id); };
+    std::ranges::copy_if(resources_, std::inserter(failed_, failed_.end()), is_unseen);
+    only_heals_ = heals_itself(world_.scenario) && std::ranges::none_of(failed_, is_unseen);
     moves_everything_ = false;
     resources_.clear();
     nodes_.clear();
@@ -269,7 +271,9 @@ bool Causes::explain_withdrawal(const Action& action) const {
     return true;
   }
   Names named = resources_;
-  named.insert(failed_.begin(), failed_.end());
+  if (!only_heals_) {
+    named.insert(failed_.begin(), failed_.end());
+  }
   if (named.contains(container_of(kReplicaNode))) {
     return true;
   }

@@ -64,6 +64,8 @@ class Causes {
   NodeSet failed_nodes_;          ///< An action has failed on these.
   NodeSet nodes_;                 ///< These may be fenced.
   bool has_disturbed_a_node_ = false;
+  /// Nothing but self-healing has happened since the cluster settled, so `failed_` is no cause.
+  bool only_heals_ = false;
   TimePoint last_activity_;
 };
 

@@ -15,6 +15,18 @@ namespace {
 const std::initializer_list<std::string_view> kUnforgiving = {
     "migration-threshold=", "multiple-active=", "on-fail=block",
     "on-fail=stop",         "on-fail=standby",  "on-fail=ignore"};
+/// These do so even with self-healing.
+const std::initializer_list<std::string_view> kBlocking = {"multiple-active=", "on-fail=block",
+                                                           "on-fail=ignore"};
+
+std::initializer_list<std::string_view> unforgiving(const Scenario& scenario) {
+  return heals_itself(scenario) ? kBlocking : kUnforgiving;
+}
+
+/// Whether the ban after a failed start lasts until a cleanup.
+bool keeps_bans(const Scenario& scenario) {
+  return !scenario.has("failure-timeout") && !heals_itself(scenario);
+}
 
 /// The administrator waits this long for the end of a series of failures.
 constexpr Duration kLongestSeries = std::chrono::minutes(1);
@@ -58,7 +70,7 @@ void LastingFailures::on_action(const Node& node, const model::ActionRequest& re
   }
   const bool failed = outcome.exit_code != model::kOcfOk;
   const bool blocks = action == "stop" && !can_fence(world_.scenario);
-  const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
+  const bool bans = action == "start" && keeps_bans(world_.scenario) &&
                     outcome.status != model::OperationStatus::not_installed;
   // Only fencing would have erased the fail count of the earlier stop.
   const bool keeps_ban = action == "stop" && !failed && node.deserves_fencing &&
@@ -75,13 +87,14 @@ void LastingFailures::on_failure(const model::ResourceEvent& result) {
   const bool stays_banned = !container_of(connected).empty() ||
                             (connected >= kFirstRemoteNode && world_.scenario.has("old-level") &&
                              world_.scenario.sets("restart"));
-  if (result.task == "start" && stays_banned && !world_.scenario.has("failure-timeout")) {
+  if (result.task == "start" && stays_banned && keeps_bans(world_.scenario)) {
     add_lasting(result.resource, world_.loop.now());
   }
   failed_.insert(primitive_of(result.resource));
   const bool awaits_fencing = world_.scenario.sets("on-fail=fence") && !can_fence(world_.scenario);
-  if (awaits_fencing ||
-      std::ranges::any_of(kUnforgiving, [this](auto each) { return world_.scenario.sets(each); })) {
+  if (awaits_fencing || std::ranges::any_of(unforgiving(world_.scenario), [this](auto each) {
+        return world_.scenario.sets(each);
+      })) {
     const TimePoint now = world_.loop.now();
     require_cleanup(needs_cleanup_ ? std::min(now, needed_since_ + kLongestSeries) : now);
   }
@@ -93,8 +106,9 @@ void LastingFailures::on_unanswered(const std::string& task, const std::string& 
   const bool stays_failed =
       !can_fence(world_.scenario) || !world_.plans.configurations().back().manages_everything();
   // A remote node that returns before it is fenced keeps its fail count.
-  const bool bans = task == "start" || (task == "stop" && node >= kGuestNode);
-  if ((task == "stop" && stays_failed) || (bans && !world_.scenario.has("failure-timeout"))) {
+  const bool keeps_ban = node >= kGuestNode && !world_.scenario.has("failure-timeout");
+  if ((task == "stop" && (stays_failed || keeps_ban)) ||
+      (task == "start" && keeps_bans(world_.scenario))) {
     add_lasting(resource, world_.loop.now());
   }
 }
@@ -119,8 +133,9 @@ Exception LastingFailures::holding(const std::string& resource) const {
   };
   return first_of(
       {{affects(world_, lasting_, resource), "a failed start or stop requires a cleanup"},
-       {affects(world_, failed_with(kUnforgiving), resource) ||
-            (!resource.empty() && !failed_with({"on-fail=standby"}).empty()),
+       {affects(world_, failed_with(unforgiving(world_.scenario)), resource) ||
+            (!resource.empty() && !heals_itself(world_.scenario) &&
+             !failed_with({"on-fail=standby"}).empty()),
         "an option makes a failure last"},
        {had_fault_ && affects(world_, overlooking(world_), resource), "an option hides failures"}});
 }

@@ -409,15 +409,24 @@ TEST(Formats, Requests) {
   for (const ipc::Request& request : complete<ipc::Request>(
            {ipc::QueryStatus{},
             ipc::QueryStatus{ipc::QueryStatus::Scope::node_attributes, "node1", false},
-            ipc::QueryTimes{}, ipc::QueryCounters{}, ipc::QueryDone{}, ipc::QueryDone{"once"},
-            ipc::ChangeCib{}, ipc::ChangeCib{full_change(), origin, "once"},
-            ipc::ReplaceCib{"<cib/>", origin}, ipc::ChangeAttribute{"", {"name", std::nullopt}},
-            ipc::ChangeAttribute{"node1", {"name", "value", Duration{1}, true}}, ipc::AwaitIdle{},
-            ipc::AwaitChange{"seen"}, ipc::FenceNode{"node2", "on", ""},
+            ipc::QueryTimes{},
+            ipc::QueryCounters{},
+            ipc::QueryDone{},
+            ipc::QueryDone{"once"},
+            ipc::ChangeCib{},
+            ipc::ChangeCib{full_change(), origin, "once"},
+            ipc::ReplaceCib{"<cib/>", origin},
+            ipc::ChangeAttribute{"", {"name", std::nullopt}},
+            ipc::ChangeAttribute{"node1", {"name", "value", Duration{1}, true}},
+            ipc::AwaitIdle{},
+            ipc::AwaitChange{"seen"},
+            ipc::FenceNode{"node2", "on", ""},
             ipc::FenceNode{"node2", "off", "client", {Duration{1}, Duration{2}, true}, true},
-            ipc::ConfirmFenced{"node2", "client"}, ipc::ForgetFencings{"node2"},
+            ipc::ConfirmFenced{"node2", "client"},
+            ipc::ForgetFencings{"node2"},
             ipc::Hold{ipc::Hold::Kind::resource, "Web", Duration{1}},
-            ipc::Hold{ipc::Hold::Kind::procedure, "drill"}})) {
+            ipc::Hold{ipc::Hold::Kind::procedure, "drill"},
+            ipc::QueryRole{"Web"}})) {
     recording.add(ipc::encode(request, "command"));
   }
   recording.compare_with("requests");
@@ -525,9 +534,10 @@ TEST_F(LocalFormats, CorosyncHelper) {
                          {{5, 6}},
                          Duration{7},
                          {true, false, 8, true}};
-  for (const Frame& frame : complete<Frame>(
-           {PayloadFrame{"payload"}, LeaveFrame{}, ViewFrame{self, view},
-            MessageFrame{1, "payload"}, EndFrame{fail(Errc::conflict, "context")}, PingFrame{}})) {
+  for (const Frame& frame :
+       complete<Frame>({PayloadFrame{"payload"}, LeaveFrame{}, ViewFrame{self, view},
+                        MessageFrame{1, "payload"}, EndFrame{fail(Errc::conflict, "context")},
+                        PingFrame{}, DeviceFrame{true}})) {
     recording.add(membership::encode(frame));
   }
   recording.compare_with("corosync_helper");

@@ -39,6 +39,7 @@ class HostChecks : public testing::Test {
                       .link_addresses = names,
                       .conf_digest = "conf",
                       .key_digest = "secret"};
+      hosts_[name].starts_at_boot = true;
     }
   }
 
@@ -50,7 +51,7 @@ TEST_F(HostChecks, FindNothingOnEqualHosts) {
   for (const Findings& findings :
        {check_versions(hosts_), check_names(hosts_, links_), check_clocks(hosts_, 10'000, 10'300),
         check_free_ports(hosts_, links_), check_corosync_files(hosts_, "n1", true),
-        check_start_at_boot(hosts_)}) {
+        check_start_at_boot(hosts_, false)}) {
     EXPECT_THAT(host_problems(findings), IsEmpty());
   }
 }
@@ -63,6 +64,17 @@ TEST_F(HostChecks, NameTheNodeThatResolvesALinkAddressWrongly) {
                           HasSubstr("n3 cannot resolve 'n3'")));
   EXPECT_EQ(bound_links(hosts_, links_)[0].addresses,
             (Options{{"n1", "10.0.0.1"}, {"n2", "10.0.0.2"}}));
+}
+
+TEST_F(HostChecks, RecommendTheStartAtBootOnlyIfItIsSafe) {
+  EXPECT_THAT(host_problems(check_start_at_boot(hosts_, true)), ElementsAre(HasSubstr("in turn")));
+  for (auto& [name, facts] : hosts_) {
+    facts.starts_at_boot = false;
+  }
+  EXPECT_THAT(check_start_at_boot(hosts_, true), IsEmpty());
+  const Findings missing = check_start_at_boot(hosts_, false);
+  ASSERT_THAT(host_problems(missing), ElementsAre(HasSubstr("does not start at boot")));
+  EXPECT_EQ(missing.front().severity, Severity::notice);
 }
 
 TEST_F(HostChecks, ASlowQueryIsNoClockSkew) {

@@ -30,6 +30,7 @@ class Operations : public testing::Test {
   Operations() {
     test::Cib cib{.epoch = 1,
                   .quorate = true,
+                  .properties = {{"self-healing", "true", "healing"}},
                   .nodes = test::nodes(3),
                   .sections = {test::rsc_defaults({{"resource-stickiness", "1"}}, "defaults")},
                   .status = {test::node_state(1), test::node_state(2), test::node_state(3)}};
@@ -82,6 +83,9 @@ TEST_F(Operations, AGoodClusterHasNoFindings) {
   EXPECT_THAT(check_failover(cluster()), IsEmpty());
   EXPECT_THAT(check_configuration(cluster()), IsEmpty());
   EXPECT_THAT(degradations(cluster()), IsEmpty());
+  remove("nvpair[@id='healing']");
+  EXPECT_THAT(check_configuration(cluster()),
+              ElementsAre(finding(Severity::notice, "self-healing")));
 }
 
 TEST_F(Operations, ALossIsNotAbsorbedWithoutFencingOrQuorum) {
@@ -236,19 +240,26 @@ TEST_F(Operations, ForceAcceptsStoppedResourcesButNoLossOfQuorum) {
 }
 
 TEST(NeededForQuorum, FollowsTheRulesOfVotequorum) {
-  model::View view{
-      .hosts = {{1, "a"}, {2, "b"}}, .members = {}, .configured = {{1, "a"}, {2, "b"}}};
-  EXPECT_THAT(forecast::needed_for_quorum(view, 0), ElementsAre("a", "b"));
-  EXPECT_THAT(forecast::needed_for_quorum(view, 1), ElementsAre("a"));
+  model::ClusterStatus cluster;
+  model::View& view = cluster.view;
+  view.hosts = view.configured = {{1, "a"}, {2, "b"}};
+  EXPECT_THAT(forecast::needed_for_quorum(cluster), ElementsAre("a", "b"));
+  view.quorum = {.tie_breaker = 1};
+  EXPECT_THAT(forecast::needed_for_quorum(cluster), ElementsAre("a"));
   view.quorum = {.two_node = true};
-  EXPECT_THAT(forecast::needed_for_quorum(view, 0), IsEmpty());
+  EXPECT_THAT(forecast::needed_for_quorum(cluster), IsEmpty());
   view.quorum = {.device_votes = 1};
-  EXPECT_THAT(forecast::needed_for_quorum(view, 0), IsEmpty());
+  EXPECT_THAT(forecast::needed_for_quorum(cluster), IsEmpty());
+  cluster.is_device_silent = true;
+  EXPECT_THAT(forecast::needed_for_quorum(cluster), ElementsAre("a", "b"));
   view.quorum = {};
   view.configured.push_back({3, "c"});
-  EXPECT_THAT(forecast::needed_for_quorum(view, 0), ElementsAre("a", "b"));
+  EXPECT_THAT(forecast::needed_for_quorum(cluster), ElementsAre("a", "b"));
   view.votes = {{1, 3}};
-  EXPECT_THAT(forecast::needed_for_quorum(view, 0), ElementsAre("a"));
+  EXPECT_THAT(forecast::needed_for_quorum(cluster), ElementsAre("a"));
+  EXPECT_EQ(forecast::with_quorum({.node_down = "a"}, cluster).quorum, "no");
+  EXPECT_EQ(forecast::with_quorum({.node_down = "b"}, cluster).quorum, "");
+  EXPECT_EQ(forecast::with_quorum({.node_down = "a", .quorum = "yes"}, cluster).quorum, "yes");
 }
 
 TimePoint at_ms(int milliseconds) {
