@@ -26,8 +26,9 @@ TROUBLESHOOTING = "docs/troubleshooting.md"
 
 ONLINE = r"\* Online: \[ node1 node2 \]"
 WEB_FAILED = "Web .* returned"
-# Files of corosync, Apache and the administrator, including secrets.
-OTHERS = r"^/(etc/corosync|var/lib/corosync|run/corosync|run/apache2|root|var/lib/pacemaker(/lrm|$))"
+# Files of corosync, Apache and the administrator, including secrets and the links that start corosync at boot.
+OTHERS = (r"^/(etc/corosync|var/lib/corosync|run/corosync|run/apache2|root|var/lib/pacemaker(/lrm|$))"
+          r"|^/etc/(rc.\.d/[KS]\d+corosync|systemd/system/multi-user\.target\.wants/corosync\.service)$")
 ADDRESS = r"192\.168\.56\.10/"
 
 
