@@ -121,6 +121,11 @@ def as_read_by_pacemaker(cib):
         child(child(defaults, "meta_attributes", id="of-healing"), "nvpair", id="of-healing-1", name="resource-stickiness", value="1")
     cib.attrib.pop("unprobed-are-active", None)  # The last run may have been the alternative of the plan.
     cib.attrib.pop("leaving-alone", None)  # Pacemaker's schema lacks it. Such a node has no quorum, and is shutting down.
+    if cib.attrib.pop("quorum-awaited", None):  # The nodes that make the quorum have not joined. The scheduler then freezes.
+        policy = cib.find("configuration/crm_config//nvpair[@name='no-quorum-policy']")
+        if policy is None:
+            policy = child(cib.find("configuration/crm_config/cluster_property_set"), "nvpair", id="awaited", name="no-quorum-policy")
+        policy.set("value", "ignore" if policy.get("value") == "ignore" else "freeze")
     # No member can reach a lost remote node. In Pacemaker, the failed starts of its connection have banned it from all of them.
     for state in cib.iterfind("status/node_state[@mainstay-remote='lost']"):
         name = state.get("uname")
