@@ -12,7 +12,9 @@
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/unfinished.h"
+#include "core/model/healing_step.h"
 #include "core/model/operation_codes.h"
+#include "core/model/setback.h"
 
 namespace mainstay::cib {
 namespace {
@@ -25,6 +27,13 @@ std::string_view failed_resource(std::string_view attribute) {
     }
   }
   return {};
+}
+
+/// Without the marks of its cause, a fail count that would end by itself would last.
+bool describes_failure(std::string_view attribute) {
+  return !failed_resource(attribute).empty() || attribute.starts_with(model::kOutagePrefix) ||
+         attribute.starts_with(model::kEarlyFailurePrefix) ||
+         attribute.starts_with(model::kHealingPrefix);
 }
 
 pugi::xml_node failure_entry_of(const pugi::xml_node& history) {
@@ -124,7 +133,7 @@ std::map<std::string, FailureAttributes> failure_attributes(const Document& docu
   for_each_node_state(TreeAccess::of(document), "", [&found](const pugi::xml_node& state) {
     for (const pugi::xml_node& pair :
          state.child("transient_attributes").child("instance_attributes")) {
-      if (const std::string_view name = value_of(pair, "name"); !failed_resource(name).empty()) {
+      if (const std::string_view name = value_of(pair, "name"); describes_failure(name)) {
         found[std::string(value_of(state, "uname"))].emplace(name, value_of(pair, "value"));
       }
     }

@@ -15,7 +15,7 @@ namespace mainstay::cib {
 /// By resource: the entry of its last failure, as XML.
 using Failures = std::map<std::string, std::string>;
 
-/// The fail counts and the times of the last failures, by their names as transient attributes.
+/// The fail counts, their times and the marks of their causes, by the names of the attributes.
 using FailureAttributes = std::map<std::string, std::string>;
 
 /// By node, for the nodes that have any.
