@@ -331,15 +331,14 @@ class SiteSearch {
     }
   }
 
-  /// The service may have been repaired and started by hand on any node. The instances of a clone
-  /// run on many nodes anyway.
+  /// The service may have been repaired and started by hand on any node that has no instance.
   void plan_retry(Site& site, const Subject& subject) const {
     site.next = Kind::retry;
     site.due = site.is_deferred()
                    ? site.record.tried
                    : std::max(site.last_failure, site.record.tried) + pause_after(site.retries);
     for (const int node : subject.known_on) {
-      if (node == site.node || subject.instances.size() == 1) {
+      if (instance_on(subject, node) == nullptr) {
         site.probes.push_back(state_.node(node).name);
       }
     }
