@@ -65,10 +65,11 @@ void check_running(World& world, const Action& action, Checks& checks) {
       continue;
     }
     const auto add = [&](bool is_still_ordered) {
-      // A node that stops its resources alone awaits only its own actions that its plan orders.
-      const bool is_hidden = !can_await(world, action, running.node) ||
-                             (running.plan != action.plan && world.node(action.node).is_alone() &&
-                              !(is_still_ordered && running.node == action.node));
+      // A node that stops its resources alone awaits only its own changes that its plan orders.
+      const bool is_hidden =
+          !can_await(world, action, running.node) ||
+          (running.plan != action.plan && world.node(action.node).is_alone() &&
+           !(is_still_ordered && running.node == action.node && running.changes_state()));
       checks.push_back({"order", action.resource,
                         formatted("the {} begins during the {}", action.text(), running.text()),
                         first_of({{running.plan->ignores_orderings, kLoop}, {is_hidden, kHidden}}),

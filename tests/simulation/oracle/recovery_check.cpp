@@ -112,13 +112,18 @@ class Requirements {
   }
 
   /// A node in maintenance is not fenced. If only its corosync runs when the cluster starts, it may
-  /// run any resource, and the starts wait for its probes.
+  /// run any resource, and the starts wait for its probes. So may its guest after a restart of all
+  /// daemons, if a failed migration of the container prevents the connection.
   bool awaits_unseen_node() const {
-    return world_.so_far.sets("--all") && world_.so_far.sets("stop") &&
-           std::ranges::any_of(world_.corosync.nodelist(), [this](NodeId id) {
-             return !members_.contains(id) && world_.corosync.is_running(id) &&
-                    configuration_.node_has(id, "maintenance");
-           });
+    const auto is_unseen = [this](NodeId id) {
+      const bool has_guest = world_.nodes_with(provider_of(kGuestNode), "").contains(id) &&
+                             !world_.actions.migration_targets().empty();
+      return configuration_.node_has(id, "maintenance") &&
+             (members_.contains(id) ? has_guest
+                                    : world_.so_far.sets("stop") && world_.corosync.is_running(id));
+    };
+    return world_.so_far.sets("--all") &&
+           std::ranges::any_of(world_.corosync.nodelist(), is_unseen);
   }
 
   /// As in Pacemaker, clone-min also applies to an ordering after the clone's stop, which then
