@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # What is installed besides programs, plugins and headers. systemd's folders are the same on every distribution.
 foreach(service mainstayd mainstay-remoted mainstay-gate mainstay-session@ mainstay-journals@ mainstay-operations@
-                mainstay-metrics mainstay-metrics@)
+                mainstay-metrics@all mainstay-metrics@)
   configure_file(${service}.service.in ${service}.service @ONLY)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${service}.service DESTINATION lib/systemd/system)
 endforeach()

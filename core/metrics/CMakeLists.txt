@@ -4,5 +4,5 @@ mainstay_library(metrics
   DEPENDS mainstay_cib mainstay_ipc mainstay_report PkgConfig::pugixml)
 
 mainstay_program(mainstay-metrics DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay
-  SOURCES connection.cpp main.cpp queries.cpp DEPENDS mainstay_metrics)
+  SOURCES connection.cpp limits.cpp main.cpp queries.cpp DEPENDS mainstay_metrics)
 mainstay_carries_libraries(mainstay-metrics)

@@ -15,18 +15,18 @@
 #include <cstdlib>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/child_process.h"
 #include "core/base/number.h"
 #include "core/metrics/connection.h"
+#include "core/metrics/limits.h"
 
 namespace mainstay::metrics {
 namespace {
 
 constexpr int kFirstListener = 3;  ///< see sd_listen_fds(3)
-constexpr std::size_t kMaxConnections = 64;
-constexpr std::ptrdiff_t kMaxPerSource = 16;
 constexpr int kReapIntervalMs = 1'000;
 constexpr int kIdleTimeoutMs = 120'000;
 
@@ -90,8 +90,8 @@ class Server {
     }
     const std::string source = source_of(connection.get());
     const auto is_same = [&source](const auto& each) { return each.second == source; };
-    if (sources_.size() >= kMaxConnections ||
-        std::ranges::count_if(sources_, is_same) >= kMaxPerSource) {
+    if (sources_.size() >= limits_.connections ||
+        std::cmp_greater_equal(std::ranges::count_if(sources_, is_same), limits_.per_source)) {
       return;
     }
     if (const pid_t child = ::fork(); child > 0) {
@@ -106,6 +106,7 @@ class Server {
     }
   }
 
+  const Limits limits_ = limits_of_socket();
   std::vector<pollfd> listeners_;
   std::map<pid_t, std::string> sources_;  ///< by the process that serves the connection
   UniqueFd turns_{::memfd_create("turns", MFD_CLOEXEC)};

@@ -328,7 +328,7 @@ fi
 %{_unitdir}/mainstay-operations@.service
 %{_unitdir}/mainstay-session@.service
 %{_unitdir}/mainstay-metrics.socket
-%{_unitdir}/mainstay-metrics.service
+%{_unitdir}/mainstay-metrics@all.service
 %{_unitdir}/mainstay-metrics@.service
 %{_unitdir}/mainstay-resources.target
 %{_systemdgeneratordir}/mainstay-generator

@@ -50,6 +50,23 @@ def metrics(admin):
         r'^ha_cluster_scrape_success{collector="pacemaker"} 1$', r'^ha_cluster_scrape_success{collector="corosync"} 1$',
         r'^mainstay_failures_total{operation="monitor",resource="Web",result="not running"} 1$',
         r'^mainstay_recovery_duration_seconds_count{resource="Web"} 1$', "^mainstay_membership_changes_total 2$"))
+    drop_ins(admin, scrape)
+
+
+def drop_ins(admin, scrape):
+    admin.chapter("The drop-ins of the socket and of the service's template apply")
+
+    def configure(unit, settings):
+        directory = f"/etc/systemd/system/{unit}.d"
+        admin.type("node1", f"mkdir -p {directory} && printf '{settings}' >{directory}/own.conf && systemctl daemon-reload")
+        admin.type("node1", "systemctl restart mainstay-metrics.socket")
+
+    configure("mainstay-metrics@.service", r"[Service]\nEnvironment=MAINSTAY_SOCKET=/run/missing\n")
+    admin.type("node2", scrape, expect=r'^ha_cluster_scrape_success{collector="pacemaker"} 0$')
+    for limit in ("MaxConnections", "MaxConnectionsPerSource"):
+        configure("mainstay-metrics.socket", rf"[Socket]\n{limit}=2\n")
+        admin.type("node2", f"bash -c 'exec 3<>/dev/tcp/node1/9664 4<>/dev/tcp/node1/9664; ! {scrape}'", expect=r"curl: \(5[256]\)")
+        admin.type_until("node2", f"bash -c 'exec 3<>/dev/tcp/node1/9664; {scrape} -o /dev/null'")
 
 
 def rights(lab, admin):
