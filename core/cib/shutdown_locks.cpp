@@ -51,4 +51,13 @@ void restore_shutdown_locks(Document& document, const std::string& text) {
   }
 }
 
+void end_shutdown_locks(Document& document, const std::string& node) {
+  const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
+  for (pugi::xml_node history : state.child("lrm").child("lrm_resources")) {
+    if (history.remove_attribute(kShutdownLock)) {
+      document.count_status_update();
+    }
+  }
+}
+
 }  // namespace mainstay::cib

@@ -13,5 +13,7 @@ namespace mainstay::cib {
 std::string shutdown_locks_text(const Document& document);
 /// Adds those of the nodes that have a node_state. Any other node is fenced, which ends its locks.
 void restore_shutdown_locks(Document& document, const std::string& text);
+/// For a node that was fenced. Its resources may then start elsewhere.
+void end_shutdown_locks(Document& document, const std::string& node);
 
 }  // namespace mainstay::cib

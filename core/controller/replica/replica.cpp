@@ -438,6 +438,9 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
     return end.has_value();
   }
   const bool is_off = ended.result.succeeded && ended.result.action != "on";
+  if (is_off && supports(Feature::resumed_state)) {
+    cib::end_shutdown_locks(parts_->cib.document(), target);
+  }
   if (remotes().is_remote(target)) {
     parts_->remotes.mark_changed(target);
     if (is_off) {
