@@ -199,12 +199,8 @@ class Checkpoint {
 /// Tries to leave an instance where it runs. When its wishes send it elsewhere, that place is
 /// reserved for another instance and the attempt repeated, so that instances move as little as
 /// possible. `prefer` is the node that wins a tie.
-bool assign_early(Assignment& work, int instance, int prefer, int per_node, int available) {
+bool try_to_keep(Assignment& work, int instance, int prefer, int per_node, int available) {
   const int current = current_node(work, instance);
-  const Weights& weights = work.weights(instance);
-  if (!weights[current].allowed || weights[current].score < 0 || !work.is_available(current)) {
-    return false;
-  }
   const Checkpoint checkpoint(work, instance);
   const model::NodeMap<int> counts = counts_around(work, instance);
   int chosen = -1;
@@ -222,6 +218,35 @@ bool assign_early(Assignment& work, int instance, int prefer, int per_node, int 
   counts_around(work, instance) = counts;
   count_instance(work, instance, chosen);
   return chosen >= 0;
+}
+
+/// The same, unless the instance avoids its node before its colocations are applied.
+bool assign_early(Assignment& work, int instance, int prefer, int per_node, int available) {
+  const int current = current_node(work, instance);
+  return work.weights(instance)[current].is_eligible() && work.is_available(current) &&
+         try_to_keep(work, instance, prefer, per_node, available);
+}
+
+/// Keeps the instances whose colocations outweigh a negative score of their node, and returns their
+/// number. Pacemaker 3.0 gives that node to an inactive instance, so the clone restarts there
+/// without end.
+int keep_attracted(Assignment& work, const std::vector<int>& instances, int per_node,
+                   int available) {
+  const auto may_be_attracted = [&](int instance, int node) {
+    const Weight weight = work.weights(instance)[node];
+    return weight.allowed && weight.score < 0 && weight.score > -kInfinity &&
+           !(work.rules.links_with_this(work, instance).empty() &&
+             work.rules.links_with_others(work, instance).empty());
+  };
+  int kept = 0;
+  for (const int instance : instances) {
+    const int node = node_to_keep(work, instance, per_node);
+    if (node >= 0 && kept < available && may_be_attracted(instance, node) &&
+        try_to_keep(work, instance, node, per_node, available - kept)) {
+      ++kept;
+    }
+  }
+  return kept;
 }
 
 /// Whether dependents can attract several instances to one node, and none profits from a node that
@@ -323,6 +348,7 @@ void rules::assign_instances(Assignment& work, int collective, const std::vector
   if (per_node > optimum) {
     assigned += keep_surplus(work, instances, per_node, maximum - assigned);
   }
+  assigned += keep_attracted(work, instances, per_node, maximum - assigned);
   const bool may_revert = gathers_without_gain(work, collective, per_node);
   std::vector<Checkpoint> checkpoints;
   for (const int instance : instances) {
