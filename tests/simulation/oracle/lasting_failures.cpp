@@ -84,11 +84,13 @@ void LastingFailures::on_failure(const model::ResourceEvent& result) {
   // The connection to a guest has no agent, and its failed start bans it like any other resource.
   // Until 0.4.0, so does that to a remote node if the daemons restart before they lift the ban.
   const NodeId connected = node_id(result.resource);
-  const bool stays_banned = !container_of(connected).empty() ||
-                            (connected >= kFirstRemoteNode && world_.scenario.has("old-level") &&
-                             world_.scenario.sets("restart"));
-  if (result.task == "start" && stays_banned && keeps_bans(world_.scenario)) {
-    add_lasting(result.resource, world_.loop.now());
+  const bool may_be_old = connected >= kFirstRemoteNode && world_.scenario.has("old-level");
+  if (result.task == "start" && keeps_bans(world_.scenario)) {
+    if (!container_of(connected).empty() || (may_be_old && world_.scenario.sets("restart"))) {
+      add_lasting(result.resource, world_.loop.now());
+    } else if (may_be_old) {
+      require_cleanup(world_.loop.now());  // The final upgrade is such a restart.
+    }
   }
   failed_.insert(primitive_of(result.resource));
   const bool awaits_fencing = world_.scenario.sets("on-fail=fence") && !can_fence(world_.scenario);
