@@ -66,6 +66,14 @@ void ActionLog::on_killed(NodeId node, const std::string& instance) {
   std::erase_if(recent_, is_killed);
 }
 
+void ActionLog::on_disconnected(NodeId node) {
+  for (const Action& action : running()) {
+    if (action.node == node && action.task == "stop") {
+      progress_[action.resource].try_emplace({node, action.instance});
+    }
+  }
+}
+
 std::vector<Action> ActionLog::running() const {
   std::vector<Action> found;
   std::ranges::copy_if(recent_, std::back_inserter(found),

@@ -128,6 +128,8 @@ void Daemon::observe(const controller::Effect& effect) {
              note != nullptr && std::string_view(note->event) == "action_lost") {
     const Args words = split(note->fields.front().second);  // TASK RESOURCE on NODE
     world_.failures.on_unanswered(words.at(0), words.at(1), node_id(words.back()));
+  } else if (note != nullptr && std::string_view(note->event) == "corosync_lost") {
+    world_.actions.on_disconnected(machine_.id);
   } else if (note != nullptr && std::string_view(note->event) == "shutdown_incomplete") {
     has_escalated_ = world_.scenario.sets("shutdown-escalation=");
     if (has_escalated_) {
