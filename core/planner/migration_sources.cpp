@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// A probe on the target of a live migration misses the resource if the migration ends after it. So
-// it waits until the source has probed the resource, is fenced or has lost its container.
+// A probe or a stop on the target of a live migration misses the resource if the migration ends
+// after it. So it waits until the source has probed the resource, is fenced or has lost its
+// container.
 #include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
@@ -47,11 +48,12 @@ Waits for_migration_sources(const Draft& draft) {
   const cib::Document& document = draft.document();
   Waits waits;
   for (const Migration& migration : draft.situation().migrations) {
-    const Indices probes = draft.own_operations([&](const GraphAction& action) {
-      return is_probe(action) && action.resource == migration.resource &&
-             action.node == migration.target;
+    // An urgent stop proves nothing to another partition, which fences the target.
+    const Indices early = draft.own_operations([&](const GraphAction& action) {
+      return action.resource == migration.resource && action.node == migration.target &&
+             (is_probe(action) || (action.task == Task::stop && !draft.ignores_sets()));
     });
-    if (probes.empty()) {
+    if (early.empty()) {
       continue;
     }
     // A node runs the actions of a resource in order, so its probe follows the migration. The
@@ -63,22 +65,21 @@ Waits for_migration_sources(const Draft& draft) {
              (action.resource == container ||
               (action.resource == migration.resource && action.node == migration.source));
     });
-    waits.push_back({Wait::Kind::preferred, probes, std::move(after), kCause});
-    if (!cib::fences_at_startup(document) ||
-        !(draft.situation().without_executor.contains(migration.source) ||
+    waits.push_back({Wait::Kind::preferred, early, std::move(after), kCause});
+    if (!(draft.situation().without_executor.contains(migration.source) ||
           cib::may_act_unobserved(document, migration.source) ||
           (!container.empty() && may_run_on_unseen_node(draft, migration.source)))) {
       continue;
     }
     if (Indices remedies = remedies_for(draft, migration.source, container); !remedies.empty()) {
-      waits.push_back({Wait::Kind::preferred, probes, std::move(remedies), kCause});
-    } else {
+      waits.push_back({Wait::Kind::preferred, early, std::move(remedies), kCause});
+    } else if (cib::fences_at_startup(document)) {
       waits.push_back(
           {Wait::Kind::forbidden,
-           probes,
+           early,
            {},
-           formatted("a live migration of {} from {} may still be running, so its probe on {} "
-                     "waits until the source is online or fenced",
+           formatted("a live migration of {} from {} may still be running, so its probe or stop "
+                     "on {} waits until the source is online or fenced",
                      migration.resource, migration.source, migration.target)});
     }
   }

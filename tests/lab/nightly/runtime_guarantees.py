@@ -22,13 +22,18 @@ def host_names(node_count, remotes):
 
 
 @pytest.fixture
-def cluster(lab, remotes):
+def fenced():
+    return set()
+
+
+@pytest.fixture
+def cluster(lab, remotes, fenced):
     made = GatedCluster(lab)
     made.start()
     if remotes:
         made.add_remote()
     yield made
-    assert not lab.bmcs.switched
+    assert {host for host, _ in lab.bmcs.switched} == fenced
 
 
 def hide(cluster, node):
@@ -108,6 +113,22 @@ def test_live_migration_outlives_all_daemons(cluster):
     cluster.shows("Vm.*Started node2")
     cluster.settle()
     assert cluster.events() == [f"begin migrate_to Vm {FAR}", f"end migrate_to Vm {FAR}"]
+
+
+@pytest.mark.parametrize("node_count, fenced", [(3, {"node3"})])
+def test_live_migration_ends_before_its_source_is_fenced(cluster):
+    cluster.configure("resource op defaults update timeout=120s", f"resource create Vm {GATED} meta allow-migrate=true",
+                      "constraint location Vm prefers node3=100 node2=50", "stonith update ipmi-node3 pcmk_delay_base=20s")
+    cluster.hold("node3", "migrate_to", "Vm")
+    cluster.cli("resource ban Vm node3")
+    cluster.await_action("node3", "migrate_to", "Vm")
+    cluster.cli("resource ban Vm node2")
+    cluster.lab.network.set_cables("node3", "down", ("eth0",))
+    cluster.type_until("node1", "mainstay stonith history", expect="reboot of node3 pending")
+    cluster.type("node2", "mkdir -p /run/gated && echo started >/run/gated/state-Vm")  # The virtual machine arrives.
+    cluster.type("node2", f"cat {LOG}", reject="stop Vm")
+    cluster.await_action("node1", "start", "Vm", "end")
+    cluster.type("node2", "test ! -e /run/gated/state-Vm")
 
 
 @with_remote
