@@ -115,6 +115,15 @@ class AgentExecutor::Engine {
     return true;
   }
 
+  void abandon() {
+    for (const auto& [resource, entry] : started_.entries()) {
+      started_.lose_result(resource);
+    }
+    for (const auto& [call, job] : jobs_) {
+      job->abandoned = true;
+    }
+  }
+
   void on_change(ChangeListener listener) { on_change_ = std::move(listener); }
   void on_attribute(AttributeListener listener) { on_attribute_ = std::move(listener); }
   void on_agents(AgentsListener listener) { on_agents_ = std::move(listener); }
@@ -495,6 +504,9 @@ class AgentExecutor::Engine {
     }
     job->request.agent = job->agent;
     started_.ended(job->request, verdict.status, finding());
+    if (job->abandoned) {
+      started_.lose_result(job->request.resource);
+    }
     jobs_.erase(job->request.call_id);
     if (verdict.kinds && (kinds_.size() < kMaxAgents || kinds_.contains(job->agent))) {
       kinds_[job->agent] = std::make_shared<const model::ParameterKinds>(*verdict.kinds);
@@ -600,6 +612,10 @@ void AgentExecutor::end_turn(std::uint64_t id) {
 
 bool AgentExecutor::cancel(std::uint64_t call_id) {
   return engine_->cancel(call_id);
+}
+
+void AgentExecutor::abandon() {
+  engine_->abandon();
 }
 
 void AgentExecutor::on_attribute(AttributeListener listener) {

@@ -41,6 +41,7 @@ class AgentExecutor final : public Executor {
 
   void run(model::ActionRequest request, Completion done) override;
   bool cancel(std::uint64_t call_id) override;
+  void abandon() override;
   void on_change(ChangeListener listener) override;
   void on_attribute(AttributeListener listener) override;
   void on_agents(AgentsListener listener) override;

@@ -26,6 +26,9 @@ class Executor {
   /// unknown. A fence agent that runs is ended, and its action fails. A plugin
   /// may end a running recurring monitor early, which then has the status cancelled.
   virtual bool cancel(std::uint64_t call_id) = 0;
+  /// The cluster has no result of the actions that were submitted so far. If the last change of a
+  /// resource does not succeed, its probes then fail until it is stopped. The actions still run.
+  virtual void abandon() = 0;
 
   /// Takes a resource of which something may have changed since its last recurring monitor began.
   /// Only a hint: it may be wrong, and changes may happen without one. Of one resource, not again

@@ -39,6 +39,7 @@ struct Job {
   std::vector<std::string> output;  ///< the agent's last error lines
   bool interrupted = false;         ///< it was cancelled while it ran, so its result is discarded
   bool is_turn = false;             ///< see AgentExecutor::take_turn()
+  bool abandoned = false;           ///< see Executor::abandon()
   bool routed = false;
   bool timed_out = false;
   bool aborted = false;  ///< it must not act any more, so it is not tried again

@@ -182,18 +182,15 @@ void StartedResources::read(const RestartFile& file) {
     }
     const Json entry = parse_json(*text);
     const auto resource = entry.at("resource").get<std::string>();
-    const Started& started =
-        entries_[resource] = {.agent = {.standard = entry.at("class").get<std::string>(),
-                                        .provider = entry.at("provider").get<std::string>(),
-                                        .type = entry.at("type").get<std::string>()},
-                              .parameters = read_values(entry.at("parameters")),
-                              .meta = read_values(entry.at("meta")),
-                              .force_shell = entry.value("shell", false),
-                              .refused = entry.value("refused", false),
-                              .unfinished = entry.value("unfinished", "")};
-    if (!started.unfinished.empty()) {
-      interrupted_.insert(resource);
-    }
+    entries_[resource] = {.agent = {.standard = entry.at("class").get<std::string>(),
+                                    .provider = entry.at("provider").get<std::string>(),
+                                    .type = entry.at("type").get<std::string>()},
+                          .parameters = read_values(entry.at("parameters")),
+                          .meta = read_values(entry.at("meta")),
+                          .force_shell = entry.value("shell", false),
+                          .refused = entry.value("refused", false),
+                          .unfinished = entry.value("unfinished", "")};
+    lose_result(resource);
   } catch (const std::exception& error) {
     log(LogLevel::warning, "started_record_unreadable",
         "cannot read the saved start parameters of a resource; probing it with the configured "
@@ -261,11 +258,9 @@ std::string StartedResources::doubt(const model::ActionRequest& action,
       status == model::OperationStatus::cancelled || action.agent.standard == "stonith") {
     return {};
   }
-  if (interrupted_.contains(action.resource)) {
-    return formatted(
-        "the {} action had not succeeded when mainstayd exited, so the resource may be partly "
-        "active",
-        found->second.unfinished);
+  if (unreported_.contains(action.resource)) {
+    return formatted("the last {} action has not succeeded, so the resource may be partly active",
+                     found->second.unfinished);
   }
   return is_refused(status, exit_code) ? "the resource was started on this node and may still be "
                                          "active, but its agent cannot check it"
@@ -291,7 +286,7 @@ Status StartedResources::begins(const model::ActionRequest& action) {
     return within("cannot record the action before it runs", recorded.error());
   }
   if (effect == Effect::starts || effect == Effect::stops) {
-    interrupted_.erase(action.resource);
+    unreported_.erase(action.resource);
   }
   return Done{};
 }
@@ -324,7 +319,7 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
   const bool done = status == model::OperationStatus::done;
   const bool good = done && exit_code == model::kOcfOk;
   if ((effect == Effect::starts || effect == Effect::changes_role) && good) {
-    interrupted_.erase(action.resource);
+    unreported_.erase(action.resource);
     static_cast<void>(set_unfinished(action.resource, ""));
   } else if (effect == Effect::starts) {
     // The source of a migration may have moved the resource here without this agent.
@@ -342,7 +337,7 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
                policy != action.meta.end() &&
                (policy->second == "block" || policy->second == "ignore")) {
       // No stop will follow. The next probe must get the agent's own result.
-      interrupted_.erase(action.resource);
+      unreported_.erase(action.resource);
     }
   } else if (effect == Effect::reloads && good) {
     static_cast<void>(keep(action.resource, entry_of(action)));
@@ -374,8 +369,15 @@ Status StartedResources::keep(const std::string& resource, Started entry) {
   return written;
 }
 
+void StartedResources::lose_result(const std::string& resource) {
+  const auto found = entries_.find(resource);
+  if (found != entries_.end() && !found->second.unfinished.empty()) {
+    unreported_.insert(resource);
+  }
+}
+
 void StartedResources::forget(const std::string& resource) {
-  interrupted_.erase(resource);
+  unreported_.erase(resource);
   unsaved_.erase(resource);
   if (entries_.erase(resource) > 0 && !directory_.empty()) {
     file_of(resource).remove();
@@ -383,7 +385,7 @@ void StartedResources::forget(const std::string& resource) {
 }
 
 void StartedResources::check(Invariants& invariants) const {
-  for (const auto* resources : {&interrupted_, &unsaved_}) {
+  for (const auto* resources : {&unreported_, &unsaved_}) {
     for (const std::string& resource : *resources) {
       invariants.require(entries_.contains(resource),
                          "an interrupted or unsaved start counts as started", resource);

@@ -259,6 +259,22 @@ TEST_F(Interruption, FailsTheStopWhileThePreviousAgentHostCannotBeKilled) {
   EXPECT_EQ(perform(action("stop")).exit_code, 0);
 }
 
+TEST_F(Interruption, AProbeReportsAFailedStopThatWasAbandonedBeforeItBegan) {
+  model::ActionRequest start = running("stop", "test -e repaired");
+  start.action = "start";  // The stop uses the parameters of the start.
+  ASSERT_EQ(perform(start).exit_code, 0);
+  executor_->take_turn(1, "R", [] {});
+  const std::uint64_t stop = submit(action("stop"));
+  executor_->abandon();
+  executor_->end_turn(1);
+  ASSERT_NE(outcome_of(stop).exit_code, 0);
+  EXPECT_THAT(perform(action("monitor")).exit_reason,
+              testing::HasSubstr("stop action has not succeeded"));
+  std::ofstream(directory_ + "/repaired") << "";
+  EXPECT_EQ(perform(action("stop")).exit_code, 0);
+  EXPECT_EQ(perform(action("monitor")).exit_code, 7);
+}
+
 TEST_F(Interruption, RefusesAStartButNoStopIfTheActionCannotBeRecorded) {
   std::ofstream(directory_ + "/actions") << "a file in place of the directory";
   EXPECT_THAT(perform(action("start")).exit_reason, testing::HasSubstr("cannot write"));

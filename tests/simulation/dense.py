@@ -49,6 +49,12 @@ class Scenario:
         return "\n".join([" ".join(self.settings), *self.lines, ""])
 
 
+def cut_off(s, node):
+    """A fault that hides the node from the cluster."""
+    links = ["unreachable"] if node == "node11" else ["partition", "corosync-crash", "corosync-hang"]
+    return s.pick(*links, *links, "daemon-crash", "daemon-hang", "power-loss")
+
+
 def lost_state(s):
     """The cluster loses its state during a slow live migration from or to an outsider."""
     s.settings += ["allow-migrate=true", f"action-time={s.pick(3000, 8000, 15000)}"]
@@ -78,6 +84,40 @@ def lost_target(s):
     s.add_steps([f"{target} {fault} for {s.pick(3000, 12000, 22000)}ms"], "on migrate_to ")
     s.lines += s.some((0, 1, 1), lambda: f"+{s.random.randrange(5000, 20000)}ms {s.member()} " + s.pick(
         "restart", "restart --all", "daemon-crash", "resource refresh", "power-loss for 20000ms", "partition for 20000ms"))
+
+
+def lost_source(s):
+    """The source of a live migration is lost, and the migration may end before a slow fencing does."""
+    s.settings += ["allow-migrate=true"]
+    source = "node11" if s.maybe(0.35, "remotes=2") else "node1"
+    s.lines += [f"setup constraint location A prefers {source}=300",
+                f"+40000ms {source} fence-slow {s.pick(1, 5, 12, 17)}s ipmi for 90000ms",
+                f"+0ms {source} agent-slow {s.random.randrange(3000, 19900)}ms A for 2000ms", f"+0ms node2 resource ban A {source}"]
+    s.add_steps([f"{source} {cut_off(s, source)} for {s.pick(1000, 5000, 9000, 20000, 90000)}ms"], "on migrate_to ")
+    s.lines += s.some((0, 1), lambda: f"+{s.random.randrange(12000)}ms node2 " + s.pick(
+        "resource disable A", "node standby", "resource cleanup", "resource refresh", "restart", "resource ban A node2",
+        "resource clear A"))
+
+
+def lost_result(s):
+    """An action fails while its node cannot reach the cluster. After a failed stop, a probe may not find what still runs."""
+    s.settings += [f"action-time={s.pick(80, 1000, 5000)}"]
+    node = "node11" if s.maybe(0.3, "remotes=1") else "node1"
+    resource, action = s.pick(("A", "stop"), ("A", "stop"), ("A", "start"), ("DB", "demote"), ("DB", "promote"))
+    if resource == "DB":
+        s.settings.append("promotable=true")
+        s.maybe(0.3, "clone-notify=true", "colocation=true")
+    first, then = (node, "node2") if action in ("stop", "demote") else ("node2", node)
+    rule = "DB-clone rule role=Promoted score={} #uname eq {}" if resource == "DB" else "A prefers {1}={0}"
+    s.lines += [f"setup constraint location {rule.format(9000, first)}", f"setup constraint location {rule.format(5000, then)}",
+                f"+40000ms {node} agent-exit {action} 1 {resource} for {s.pick(6000, 60000)}ms",
+                "+0ms node2 resource ban " + (f"DB-clone {first} --promoted" if resource == "DB" else f"A {first}")]
+    trigger = f"on {action}:{resource} "
+    if action == "stop":
+        s.lines.append(f"{trigger}+0ms there agent-exit probe 7 A for 20000ms")
+        trigger = ""
+    s.add_steps([f"{node} {cut_off(s, node)} for {s.pick(500, 1500, 3000, 9000)}ms"], trigger)
+    s.add_steps(s.some((0, 0, 1), lambda: f"{s.member()} " + s.pick("restart", "restart --all", "daemon-crash", "node standby")))
 
 
 def failed_action(s):
@@ -172,7 +212,7 @@ def healing(s):
     s.lines.append(f"+400000ms {s.member()} false-hint A")
 
 
-FAMILIES = (lost_state, lost_target, failed_action, failed_container, overlapping_commands, outages, healing)
+FAMILIES = (lost_state, lost_target, lost_source, lost_result, failed_action, failed_container, overlapping_commands, outages, healing)
 
 
 def scenario_of(seed):

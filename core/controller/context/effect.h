@@ -33,6 +33,9 @@ struct CancelAction {
   std::uint64_t call_id = 0;
 };
 
+/// The cluster has no result of any earlier RunAction, and receives none of those that still run.
+struct AbandonActions {};
+
 /// The resource has no recurring monitor any more: its changes are of no interest.
 struct EndWatch {
   std::string resource;
@@ -156,9 +159,9 @@ struct Relayed {
 };
 
 using Effect =
-    std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer, CancelTimer,
-                 StoreCib, SaveDivergedCib, Reply, Settled, Left, ResetHost, SetServiceStatus,
-                 PublishEvent, Log, SaveRestartRecord, Observed, ValuesChanged, OpenLink,
-                 SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan>;
+    std::variant<Broadcast, RunAction, CancelAction, AbandonActions, EndWatch, ListStarted,
+                 ArmTimer, CancelTimer, StoreCib, SaveDivergedCib, Reply, Settled, Left, ResetHost,
+                 SetServiceStatus, PublishEvent, Log, SaveRestartRecord, Observed, ValuesChanged,
+                 OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan>;
 
 }  // namespace mainstay::controller

@@ -465,6 +465,7 @@ std::vector<Effect> LocalOperations::abandon() {
   }
   running_.clear();
   awaited_ = 0;
+  effects.emplace_back(AbandonActions{});
   return effects;
 }
 

@@ -131,6 +131,20 @@ def test_live_migration_ends_before_its_source_is_fenced(cluster):
     cluster.type("node2", "test ! -e /run/gated/state-Vm")
 
 
+@pytest.mark.parametrize("node_count, fenced", [(2, {"node2"}), (3, {"node2"})])
+def test_failed_stop_outlives_corosync(cluster):
+    cluster.configure(f"resource create Db {GATED} op stop timeout=120s", "constraint location Db prefers node2=100 node1=50")
+    cluster.hold("node2", "stop", "Db")
+    cluster.type("node2", "touch /run/gated/fail-stop-Db")  # The stop removes what the probe looks for.
+    cluster.cli("resource ban Db node2")
+    cluster.await_action("node2", "stop", "Db")
+    cluster.type("node2", "systemctl kill -s KILL corosync")
+    cluster.type_until("node2", "journalctl -u mainstayd -o cat | sed -n '/lost the connection to corosync/,$p'", expect="is synchronized")
+    cluster.release("node2")
+    cluster.await_action("node1", "start", "Db")
+    cluster.type("node1", "mainstay stonith history", expect="reboot of node2 by .* successful")
+
+
 @with_remote
 def test_disabled_remote_node_is_not_fenced_after_restart_of_all_daemons(cluster):
     cluster.configure(f"resource disable {FAR}")
