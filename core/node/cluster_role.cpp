@@ -123,6 +123,15 @@ bool ClusterRole::is_in_contact() const {
   return controller_ && controller_->is_in_contact(system_.loop.steady(), engine_.until_missed());
 }
 
+bool ClusterRole::owes_results() const {
+  if (!controller_) {
+    return false;
+  }
+  const controller::LocalActivity activity = controller_->local_activity();
+  return std::ranges::any_of(activity.running,
+                             [&](const auto& each) { return each.first.first == activity.node; });
+}
+
 bool ClusterRole::needs_watchdog() const {
   if (!node_.executor().started().empty()) {
     return true;

@@ -67,6 +67,7 @@ class ClusterRole final : public Role, private membership::Listener {
   bool is_in_contact() const override;
   bool may_restart() const override { return !controller_ || controller_->info().may_restart; }
   bool awaits_disk() const override { return writer_.may_take_long(); }
+  bool owes_results() const override;
   bool needs_watchdog() const override;
   bool is_healthy() const override { return !planner_.is_stuck(); }
   void check(Invariants& invariants) override;

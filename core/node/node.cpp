@@ -41,7 +41,8 @@ Node::Node(Host host, const Settings& settings, Service service)
       restart_query_(host_.system.processes, service.unit),
       timers_(host_.system.loop, [this](const controller::Event& event) { handle(event); }),
       next_beat_(host_.system.loop),
-      next_disk_check_(host_.system.loop) {}
+      next_disk_check_(host_.system.loop),
+      next_result_check_(host_.system.loop) {}
 
 Status Node::start(Role& role) {
   role_ = &role;
@@ -68,6 +69,7 @@ struct Node::Performer {
 
   void operator()(controller::RunAction& action) const { self.run(std::move(action)); }
   void operator()(controller::CancelAction& cancel) const { self.executor_.cancel(cancel.call_id); }
+  void operator()(controller::AbandonActions& /*all*/) const { self.executor_.abandon(); }
   void operator()(controller::EndWatch& end) const { self.executor_.unwatch(end.resource); }
   /// The answer is posted, because the remaining effects come first.
   void operator()(controller::ListStarted& /*request*/) const {
@@ -140,6 +142,7 @@ void Node::run(controller::RunAction&& action) {
   changing_ += changes;
   executor_.run(std::move(action.request), [this, resource, changes](model::ActionOutcome outcome) {
     changing_ -= changes;
+    last_change_ = changes > 0 ? host_.system.loop.steady() : last_change_;
     role_->on_agent_note(resource, outcome.note);
     handle(controller::OperationFinished{std::move(outcome)});
     if (phase_ == Phase::handing_over && changing_ == 0) {
@@ -215,10 +218,22 @@ void Node::hand_over() {
         "restarting; resources keep running and the next daemon takes them over");
     host_.manager.notify("STOPPING=1\nSTATUS=Waiting for running actions to complete");
   }
-  if (changing_ == 0) {
-    handle(controller::HandingOver{});
-    exit(0);
+  exit_after_results();
+}
+
+/// Without a result, the cluster would repeat a recovery's stop, or miss the count of a failure.
+void Node::exit_after_results() {
+  constexpr Duration kInterval{5};
+  constexpr Duration kLimit{500};  // The cluster may be unreachable.
+  if (phase_ != Phase::handing_over || changing_ > 0) {
+    return;
   }
+  if (host_.system.loop.steady() < last_change_ + kLimit && role_->owes_results()) {
+    next_result_check_.after(kInterval, [this] { exit_after_results(); });
+    return;
+  }
+  handle(controller::HandingOver{});
+  exit(0);
 }
 
 void Node::exit(int status) {

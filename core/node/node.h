@@ -78,6 +78,7 @@ class Node {
   void shut_down();
   void hand_over();
   void await_disk();
+  void exit_after_results();
 
   Host host_;
   Settings settings_;
@@ -92,9 +93,11 @@ class Node {
   TimerTable timers_;
   os::Timer next_beat_;
   os::Timer next_disk_check_;
+  os::Timer next_result_check_;
   Phase phase_ = Phase::running;
   bool is_exiting_ = false;
   std::size_t changing_ = 0;  ///< the running actions that change a resource's state
+  TimePoint last_change_;     ///< when the last of them ended
 
   WhileAlive while_alive_;
 };

@@ -37,6 +37,8 @@ class Role {
   virtual bool may_restart() const = 0;
   /// Whether the next daemon would have to wait for a slow disk before it could start.
   virtual bool awaits_disk() const { return false; }
+  /// Whether the cluster still lacks the result of a change on this node.
+  virtual bool owes_results() const = 0;
   /// Whether the watchdog must stay armed after this daemon has exited.
   virtual bool needs_watchdog() const = 0;
   /// If it is false, the service manager restarts the daemon.

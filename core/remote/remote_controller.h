@@ -46,6 +46,8 @@ class RemoteController {
   bool relies_on_watchdog() const { return host_.relies_on_watchdog; }
   /// True while the node has a live session or runs nothing.
   bool may_feed_watchdog(TimePoint now) const;
+  /// Whether a result or an attribute is not acknowledged yet.
+  bool has_reports() const { return !reports_.empty(); }
 
   void check(Invariants& invariants) const;
 

@@ -33,6 +33,7 @@ class RemoteRole final : public node::Role {
   void after_event() override;
   bool is_in_contact() const override;
   bool may_restart() const override { return true; }
+  bool owes_results() const override { return controller_->has_reports(); }
   /// The controller withdraws the watchdog with its Left effect.
   bool needs_watchdog() const override { return true; }
   void check(Invariants& invariants) override { controller_->check(invariants); }

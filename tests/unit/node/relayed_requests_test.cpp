@@ -42,6 +42,7 @@ class Relaying : public ::testing::Test, protected test::ManualSystem, Role, Lin
   }
 
   Status start() override { return Done{}; }
+  bool owes_results() const override { return false; }
   std::vector<controller::Effect> decide(const controller::Event&, Now) override { return {}; }
   void perform(controller::Effect&) override {}
   void after_event() override {}
