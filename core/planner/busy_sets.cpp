@@ -7,7 +7,6 @@
 #include <set>
 
 #include "core/base/format.h"
-#include "core/cib/evidence.h"
 #include "core/cib/unfinished.h"
 #include "core/planner/rules.h"
 
@@ -117,43 +116,6 @@ void add_urgent_waits(const Draft& draft, const Indices& unfinished, Indices act
   }
 }
 
-bool is_stopped(const Draft& draft, const cib::ActiveResource& active) {
-  const auto stops_it = [&](const GraphAction& action) {
-    return action.task == Task::stop &&
-           (action.node == active.node || action.kind == model::ActionKind::pseudo) &&
-           model::without_number(action.resource) == model::without_number(active.resource);
-  };
-  return !draft.planned(stops_it).empty();
-}
-
-bool is_reconnected(const Draft& draft, const std::string& remote) {
-  const auto connects = [&](const GraphAction& action) {
-    return action.resource == remote &&
-           (action.task == Task::start || action.task == Task::migrate_from);
-  };
-  return !draft.planned(connects).empty();
-}
-
-/// A resource that migrates between `node` and a remote node is active on both, so the scheduler
-/// stops it on neither. The remote node would be fenced if it lost its connection meanwhile.
-Wait keep_connections(const Draft& draft, const std::string& node) {
-  const auto stays = [&](const cib::ActiveResource& active) {
-    return !cib::active_resources(draft.document(), node, active.resource).empty() &&
-           !is_stopped(draft, active);
-  };
-  const auto strands_resource = [&](const GraphAction& action) {
-    return action.task == Task::stop && is_of_connection(action) &&
-           !is_reconnected(draft, action.resource) &&
-           std::ranges::any_of(cib::active_resources(draft.document(), action.resource), stays);
-  };
-  return {Wait::Kind::forbidden,
-          draft.own_operations(strands_resource),
-          {},
-          formatted("a remote node shares a resource with {0}, so its connection stops only when "
-                    "mainstayd on {0} returns or {0} is fenced",
-                    node)};
-}
-
 }  // namespace
 
 Waits for_busy_sets(const Draft& draft) {
@@ -196,47 +158,6 @@ Waits for_interrupted_actions(const Draft& draft) {
                      "promoted until that node is probed or fenced",
                      entry.second, node)});
     }
-  }
-  return waits;
-}
-
-/// The scheduler would place resources as if such a node were full, and not notify its instances.
-Waits for_returning_daemons(const Draft& draft) {
-  if (draft.ignores_sets()) {
-    return {};
-  }
-  Waits waits;
-  for (const std::string& node : draft.situation().returning) {
-    waits.push_back(keep_connections(draft, node));
-  }
-  if (draft.situation().is_restart_likely) {
-    const auto is_change = [](const GraphAction& action) {
-      return changes_state(subject_of(action)) && !is_of_connection(action);
-    };
-    waits.push_back(
-        {Wait::Kind::forbidden,
-         draft.own_operations(is_change),
-         {},
-         "mainstayd on a node may be restarting, so resources start and stop in a few seconds"});
-    return waits;
-  }
-  for (const std::string& node : draft.situation().returning) {
-    std::set<std::string> instances;
-    for (const cib::ActiveResource& active : cib::active_resources(draft.document(), node)) {
-      instances.insert(model::without_number(active.resource));
-    }
-    const auto notifies_them = [&](const GraphAction& action) {
-      return (action.task == Task::notify ||
-              (changes_state(action.task) && meta_of(action, "notify") == "true")) &&
-             instances.contains(model::without_number(action.resource));
-    };
-    waits.push_back(
-        {Wait::Kind::forbidden,
-         draft.own_operations(notifies_them),
-         {},
-         formatted("the instances on {} must be notified, so their clones change only when its "
-                   "mainstayd returns or the node is fenced",
-                   node)});
   }
   return waits;
 }

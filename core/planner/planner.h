@@ -18,8 +18,8 @@ inline constexpr const char* kRemotesUnsupported = "remotes-unsupported";
 using Schedule = std::function<Result<model::TransitionGraph>(const cib::Document&)>;
 
 /// `graph` is the scheduler's result for `document`. `schedule` is called only to compare it with
-/// the graph for another state of the unprobed resources. It may be null if only the blocked
-/// actions matter.
+/// the graph for another state of the unprobed resources or the lost daemons. It may be null if
+/// only the blocked actions matter.
 Plan make_plan(model::TransitionGraph graph, const cib::Document& document,
                const Situation& situation, const Schedule& schedule);
 

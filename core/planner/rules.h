@@ -12,6 +12,8 @@ void repair(model::TransitionGraph& graph);
 // busy_sets.cpp
 Waits for_busy_sets(const Draft& draft);
 Waits for_interrupted_actions(const Draft& draft);
+
+// returning_daemons.cpp
 Waits for_returning_daemons(const Draft& draft);
 
 // impossible_actions.cpp
