@@ -273,12 +273,9 @@ class GraphBuilder {
 
   /// What stops because its node is shut down, and waits for it, is recorded with that.
   void tell_lock(const Action& action, model::Values& meta) const {
-    if (action.node < 0 || shutdown_lock_of(plan_.state, action.resource) != action.node) {
-      return;
-    }
-    const model::Values& attributes = plan_.node(action.node).attributes;
-    if (const auto since = attributes.find("shutdown"); since != attributes.end()) {
-      meta["shutdown-lock"] = since->second;
+    if (action.node >= 0 && plan_.node(action.node).shutdown &&
+        shutdown_lock_of(plan_.state, action.resource) == action.node) {
+      meta["shutdown-lock"] = std::to_string(plan_.resource(action.resource).lock_time);
     }
   }
 

@@ -21,8 +21,8 @@ Second second_of(const LocalTime& moment);
 /// That much later, in whole seconds, of which any time at all has one.
 Second after(Second moment, Duration time);
 
-/// Never returns the time itself. It evaluates conditions, and records when their results change.
-/// Every use of the time therefore also sets the time of the next recheck.
+/// Evaluates conditions, and records when their results change. Every decision that depends on the
+/// time therefore also sets the time of the next recheck.
 class Clock {
  public:
   explicit Clock(LocalTime now) : now_(now) {}
@@ -34,6 +34,8 @@ class Clock {
   /// The time until the next moment that lies whole intervals before or after `origin`. None if
   /// that is not a date. It sets no recheck, because it is for actions that begin immediately.
   std::optional<Duration> until_next(const std::string& origin, Duration interval) const;
+  /// The time as a value that an action records. It sets no recheck, so never decide by it.
+  Second stamp() const { return second_of(now_); }
   /// Whether a <date_spec> holds.
   bool matches(pugi::xml_node date_spec);
 

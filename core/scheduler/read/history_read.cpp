@@ -178,6 +178,20 @@ void forget_broken_locks(Reading& reading) {
   }
 }
 
+/// A remote node that shuts down because its connection is disabled has no time of its own.
+void date_new_locks(Reading& reading) {
+  for (Resource& resource : reading.state.resources) {
+    if (resource.running_on.size() != 1 || !reading.node(resource.running_on.front()).shutdown) {
+      continue;
+    }
+    const model::Values& attributes = reading.node(resource.running_on.front()).attributes;
+    const auto requested = attributes.find("shutdown");
+    const Second since =
+        requested == attributes.end() ? 0 : std::strtoll(requested->second.c_str(), nullptr, 10);
+    resource.lock_time = since > 0 ? since : reading.clock.stamp();
+  }
+}
+
 /// An instance of a promotable clone that was started is unpromoted; a group as a whole, unless one
 /// of its members is known to be more than started.
 void call_started_unpromoted(Reading& reading) {
@@ -250,6 +264,7 @@ void read_histories(Reading& reading) {
   read_unprobed(reading);
   stop_needed_containers(reading);
   forget_broken_locks(reading);
+  date_new_locks(reading);
   call_started_unpromoted(reading);
   for (int index = 0; index < reading.node_count(); ++index) {
     model::NodeState& node = reading.node(index);

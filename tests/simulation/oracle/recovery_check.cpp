@@ -42,14 +42,18 @@ class Requirements {
   /// An unmanaged resource stays as it is, and can hold the related resources in place.
   Exception freeze_of(const std::string& id) const {
     const auto may_hold_locks = [this](const Node* node) {
-      return world_.administrator.has_stopped(node->id) && !online_.contains(node->id);
+      return (world_.administrator.has_stopped(node->id) || was_disabled(node->id)) &&
+             !online_.contains(node->id);
     };
     const bool is_locked = world_.so_far.sets("shutdown-lock=true") &&
                            std::ranges::any_of(world_.machines, may_hold_locks);
     // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
-    const bool may_stay_locked = world_.so_far.sets("shutdown-lock=true") &&
-                                 world_.so_far.sets("stop") &&
-                                 allowed_nodes(configuration_.primitives.at(id)) != members_;
+    const bool may_stay_locked =
+        world_.so_far.sets("shutdown-lock=true") &&
+        (world_.so_far.sets("stop") ||
+         std::ranges::any_of(world_.machines,
+                             [this](const Node* node) { return was_disabled(node->id); })) &&
+        allowed_nodes(configuration_.primitives.at(id)) != members_;
     // A remote or guest node is in maintenance together with the node that runs its connection or
     // its container.
     const bool may_freeze_remotes = std::ranges::any_of(
@@ -78,6 +82,13 @@ class Requirements {
   }
 
  private:
+  /// That is a shutdown of a remote or guest node.
+  bool was_disabled(NodeId node) const {
+    return node >= kGuestNode &&
+           std::ranges::count(world_.so_far.steps, Args{"resource", "disable", provider_of(node)},
+                              &Step::args) > 0;
+  }
+
   bool may_run(const std::string& id) const {
     const Primitive& resource = configuration_.primitives.at(id);
     const bool has_no_instance = resource.has("clone-max=0") || resource.has("clone-node-max=0");
