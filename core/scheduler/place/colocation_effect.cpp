@@ -114,6 +114,20 @@ bool interleaves(const Assignment& work, const ColocationLink& link) {
          per_node(work, link.dependent) == per_node(work, link.primary);
 }
 
+/// An instance is promoted only beside an instance of the clone. Pacemaker 3.0 only changes the
+/// node scores here, which no longer count once the instance has its node.
+int require_for_promotion(Assignment& work, int dependent, int clone, const ColocationLink& link) {
+  const int here = work.assigned_node(dependent);
+  const auto is_beside = [&](const auto& placed) {
+    return matching_nodes(work, link, dependent, placed.second, placed.first)[here];
+  };
+  if (here < 0 || std::ranges::any_of(placed_instances(work, clone).by_node, is_beside)) {
+    return 0;
+  }
+  work.priority[at(dependent)] = -kInfinity;
+  return -kInfinity;
+}
+
 int apply_with_clone(Assignment& work, int dependent, int clone, const ColocationLink& link) {
   if (!work.of(clone).assigned) {
     return 0;
@@ -134,7 +148,10 @@ int apply_with_clone(Assignment& work, int dependent, int clone, const Colocatio
   }
   if (link.score >= kInfinity) {
     work.change_weights(dependent).update(placed_instances(work, clone).nodes, ban_unless);
-    return 0;
+    const bool chooses_role = link.dependent_role == Role::promoted &&
+                              is_promotable_instance(work, dependent) &&
+                              work.of(dependent).assigned;
+    return chooses_role ? require_for_promotion(work, dependent, clone, link) : 0;
   }
   int change = 0;
   for (const InstanceBatch& batch : instance_batches(work, clone)) {

@@ -2,6 +2,11 @@
 // Which colocations concern a resource that is being placed. A group's first member takes over what
 // the group and its other members are bound to, its last what is bound to them; instances take over
 // the links of their clone. Pacemaker Explained, "Colocation".
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <vector>
+
 #include "core/scheduler/place/assignment.h"
 #include "core/scheduler/place/colocation_order.h"
 
@@ -11,6 +16,29 @@ namespace {
 using model::kInfinity;
 using model::Resource;
 using model::Variant;
+
+/// Whether the primary of a group member's link is placed after that group, because it is in the
+/// group or follows it. The first member must not take over such a link. The other members would be
+/// placed before it, and could end up apart from it.
+bool leads_back(const Assignment& work, const ColocationLink& link) {
+  const int group = top_of(work, link.dependent);
+  std::set<int> seen;
+  std::vector<int> open = {top_of(work, link.primary)};
+  while (!open.empty()) {
+    const int resource = open.back();
+    open.pop_back();
+    if (resource == group) {
+      return true;
+    }
+    if (seen.insert(resource).second) {
+      std::ranges::copy(work.resource(resource).children, std::back_inserter(open));
+      for (const int next : work.colocations.with_others[at(resource)]) {
+        open.push_back(top_of(work, work.colocations[next].primary));
+      }
+    }
+  }
+  return false;
+}
 
 /// Collects links of one kind (as dependent, or as primary) over the structure around a resource.
 struct Collector {
@@ -65,7 +93,8 @@ struct Collector {
       return;
     }
     for (const int link : lists[at(resource)]) {
-      if (work.colocations[link].bond == Bond::constraint) {
+      if (work.colocations[link].bond == Bond::constraint &&
+          !(as_dependent && leads_back(work, work.colocations[link]))) {
         insert(list, link);
       }
     }
