@@ -42,18 +42,20 @@ class Requirements {
   /// An unmanaged resource stays as it is, and can hold the related resources in place.
   Exception freeze_of(const std::string& id) const {
     const auto may_hold_locks = [this](const Node* node) {
-      return (world_.administrator.has_stopped(node->id) || was_disabled(node->id)) &&
-             !online_.contains(node->id);
+      if (!online_.contains(node->id)) {
+        return world_.administrator.has_stopped(node->id) || was_disabled(node->id);
+      }
+      return was_disabled(node->id) && !may_run(provider_of(node->id));
     };
     const bool is_locked = world_.so_far.sets("shutdown-lock=true") &&
                            std::ranges::any_of(world_.machines, may_hold_locks);
     // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
+    const auto keeps_lock = [&](NodeId node) {
+      return (world_.so_far.sets("stop") || was_disabled(node)) &&
+             is_excluded(configuration_.primitives.at(id), node);
+    };
     const bool may_stay_locked =
-        world_.so_far.sets("shutdown-lock=true") &&
-        (world_.so_far.sets("stop") ||
-         std::ranges::any_of(world_.machines,
-                             [this](const Node* node) { return was_disabled(node->id); })) &&
-        allowed_nodes(configuration_.primitives.at(id)) != members_;
+        world_.so_far.sets("shutdown-lock=true") && std::ranges::any_of(online_, keeps_lock);
     // A remote or guest node is in maintenance together with the node that runs its connection or
     // its container.
     const bool may_freeze_remotes = std::ranges::any_of(
@@ -149,18 +151,19 @@ class Requirements {
 
   /// Remote nodes are left out, because their availability depends on further resources.
   NodeSet allowed_nodes(const Primitive& resource) const {
-    const Names& properties = configuration_.properties;
-    const bool is_opt_in = properties.contains("symmetric-cluster=false");
     NodeSet nodes = members_;
-    std::erase_if(nodes, [&](NodeId node) {
-      return configuration_.node_has(node, "standby") ||
-             configuration_.node_has(node, "maintenance") ||
-             world_.administrator.has_set_standby(node) || is_unhealthy(node) ||
-             resource.banned.contains(node) || (is_opt_in && node > node_count(world_.scenario)) ||
-             (!resource.exclusive.empty() && !resource.exclusive.contains(node)) ||
-             (resource.needs_ping && !holders(kPing, "").contains(node));
-    });
+    std::erase_if(nodes, [&](NodeId node) { return is_excluded(resource, node); });
     return nodes;
+  }
+
+  bool is_excluded(const Primitive& resource, NodeId node) const {
+    const bool is_opt_in = configuration_.properties.contains("symmetric-cluster=false");
+    return configuration_.node_has(node, "standby") ||
+           configuration_.node_has(node, "maintenance") ||
+           world_.administrator.has_set_standby(node) || is_unhealthy(node) ||
+           resource.banned.contains(node) || (is_opt_in && node > node_count(world_.scenario)) ||
+           (!resource.exclusive.empty() && !resource.exclusive.contains(node)) ||
+           (resource.needs_ping && !holders(kPing, "").contains(node));
   }
 
   bool is_unhealthy(NodeId node) const {
