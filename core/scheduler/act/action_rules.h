@@ -28,6 +28,9 @@ std::vector<const model::ColocationConstraint*> dependents_of(const Plan& plan, 
 bool is_about_inside(std::string_view task, bool as_first);
 /// Whether a probe, if it cannot be done, keeps `top` from starting: what is probed, or its clone.
 bool holds_back_start(const Plan& plan, const Action& probe, int top);
+/// Whether a resource keeps running although it was not probed on a node that cannot be fenced.
+/// Fence devices and connections do if that is a remote or guest node, where they never run.
+bool outlasts_failed_fencing(const Plan& plan, int index, int target);
 
 }  // namespace rules
 
@@ -37,6 +40,8 @@ struct ActionRules {
   decltype(&rules::dependents_of) dependents_of = rules::dependents_of;
   decltype(&rules::is_about_inside) is_about_inside = rules::is_about_inside;
   decltype(&rules::holds_back_start) holds_back_start = rules::holds_back_start;
+  decltype(&rules::outlasts_failed_fencing) outlasts_failed_fencing =
+      rules::outlasts_failed_fencing;
 };
 
 }  // namespace mainstay::scheduler

@@ -166,7 +166,8 @@ class AgainstFencing {
         plan_.table.relate(fence_, each, kOrdered);
       } else if (action.needs == Requires::quorum && action.task == task::kStart &&
                  is_unknown_there(index)) {
-        plan_.table.relate(fence_, each, kOrdered | kFirstBlocksThen);
+        const bool stays = plan_.rules.outlasts_failed_fencing(plan_, index, target_);
+        plan_.table.relate(fence_, each, stays ? kOrdered : kOrdered | kFirstBlocksThen);
       }
     }
   }
@@ -212,6 +213,14 @@ bool is_unfenced(const model::NodeState& node) {
 }
 
 }  // namespace
+
+bool rules::outlasts_failed_fencing(const Plan& plan, int index, int target) {
+  const model::Resource& resource = plan.resource(index);
+  const model::NodeState& node = plan.node(target);
+  return node.type == model::NodeType::remote && node.remote_resource != index &&
+         !resource.running_on.empty() &&
+         (resource.is_remote || resource.agent.standard == "stonith");
+}
 
 void add_node_actions(Plan& plan) {
   NodeActions(plan).add();

@@ -82,6 +82,7 @@ const ActionRules kActions{
     .dependents_of = dependents_of,
     .is_about_inside = is_about_inside,
     .holds_back_start = holds_back_start,
+    .outlasts_failed_fencing = [](const Plan&, int, int) { return false; },
 };
 
 }  // namespace mainstay::older
