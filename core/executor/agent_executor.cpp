@@ -432,6 +432,13 @@ class AgentExecutor::Engine {
     return false;
   }
 
+  void record_end(const Job& job, model::OperationStatus status, int exit_code) {
+    started_.ended(job.request, status, exit_code);
+    if (job.abandoned) {
+      started_.lose_result(job.request.resource);
+    }
+  }
+
   void report_end(Job& job, const Verdict& verdict) {
     reports_.set({Report::progress, job.request.resource, {}});
     if (is_failure(job.request, verdict)) {
@@ -503,10 +510,7 @@ class AgentExecutor::Engine {
       return;
     }
     job->request.agent = job->agent;
-    started_.ended(job->request, verdict.status, finding());
-    if (job->abandoned) {
-      started_.lose_result(job->request.resource);
-    }
+    record_end(*job, verdict.status, finding());
     jobs_.erase(job->request.call_id);
     if (verdict.kinds && (kinds_.size() < kMaxAgents || kinds_.contains(job->agent))) {
       kinds_[job->agent] = std::make_shared<const model::ParameterKinds>(*verdict.kinds);
