@@ -190,7 +190,7 @@ void StartedResources::read(const RestartFile& file) {
                           .force_shell = entry.value("shell", false),
                           .refused = entry.value("refused", false),
                           .unfinished = entry.value("unfinished", "")};
-    lose_result(resource);
+    lose_result(resource, Loss::daemon_exited);
   } catch (const std::exception& error) {
     log(LogLevel::warning, "started_record_unreadable",
         "cannot read the saved start parameters of a resource; probing it with the configured "
@@ -258,9 +258,11 @@ std::string StartedResources::doubt(const model::ActionRequest& action,
       status == model::OperationStatus::cancelled || action.agent.standard == "stonith") {
     return {};
   }
-  if (unreported_.contains(action.resource)) {
-    return formatted("the last {} action has not succeeded, so the resource may be partly active",
-                     found->second.unfinished);
+  if (const auto loss = unreported_.find(action.resource); loss != unreported_.end()) {
+    return formatted("the {} action {}, so the resource may be partly active",
+                     found->second.unfinished,
+                     loss->second == Loss::daemon_exited ? "had not succeeded when mainstayd exited"
+                                                         : "has not succeeded");
   }
   return is_refused(status, exit_code) ? "the resource was started on this node and may still be "
                                          "active, but its agent cannot check it"
@@ -369,10 +371,10 @@ Status StartedResources::keep(const std::string& resource, Started entry) {
   return written;
 }
 
-void StartedResources::lose_result(const std::string& resource) {
+void StartedResources::lose_result(const std::string& resource, Loss loss) {
   const auto found = entries_.find(resource);
   if (found != entries_.end() && !found->second.unfinished.empty()) {
-    unreported_.insert(resource);
+    unreported_.try_emplace(resource, loss);
   }
 }
 
@@ -385,11 +387,12 @@ void StartedResources::forget(const std::string& resource) {
 }
 
 void StartedResources::check(Invariants& invariants) const {
-  for (const auto* resources : {&unreported_, &unsaved_}) {
-    for (const std::string& resource : *resources) {
-      invariants.require(entries_.contains(resource),
-                         "an interrupted or unsaved start counts as started", resource);
-    }
+  for (const auto& [resource, loss] : unreported_) {
+    invariants.require(entries_.contains(resource), "an interrupted start counts as started",
+                       resource);
+  }
+  for (const std::string& resource : unsaved_) {
+    invariants.require(entries_.contains(resource), "an unsaved start counts as started", resource);
   }
 }
 

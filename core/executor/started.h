@@ -71,8 +71,9 @@ class StartedResources {
   Status begins(const model::ActionRequest& action);
   /// Records the result of `action`.
   void ended(const model::ActionRequest& action, model::OperationStatus status, int exit_code);
+  enum class Loss { abandoned, daemon_exited };
   /// The cluster has no result of the resource's last action. See Executor::abandon().
-  void lose_result(const std::string& resource);
+  void lose_result(const std::string& resource, Loss loss = Loss::abandoned);
   void forget(const std::string& resource);
 
   const std::unordered_map<std::string, Started>& entries() const { return entries_; }
@@ -88,9 +89,9 @@ class StartedResources {
   Files& files_;
   std::string directory_;
   std::unordered_map<std::string, Started> entries_;
-  /// Resources with an unfinished action of which the cluster has no result, for example because an
-  /// earlier daemon ran it. Probes report that failure until the resource is stopped.
-  std::unordered_set<std::string> unreported_;
+  /// Resources with an unfinished action of which the cluster has no result. Probes report that
+  /// failure until the resource is stopped.
+  std::unordered_map<std::string, Loss> unreported_;
   std::unordered_set<std::string> unsaved_;  ///< entries whose file could not be written
 };
 

@@ -123,7 +123,7 @@ def test_environment_of_the_site(lab, admin):
 @pytest.mark.hosts(*NODES)
 @pytest.mark.parametrize("node_count, meanwhile, status", [
     (2, "systemctl restart --no-block mainstayd", {"reject": "[Ff]ailed"}),
-    (3, "systemctl kill --kill-who=main -s KILL mainstayd", {"expect": "the last stop action has not succeeded"})],
+    (3, "systemctl kill --kill-who=main -s KILL mainstayd", {"expect": "the stop action had not succeeded when mainstayd exited"})],
     ids=["restart", "kill"])
 def test_graceful_stop_without_an_address(lab, admin, node_count, meanwhile, status):
     for host in lab.hosts.values():
