@@ -120,6 +120,22 @@ def lost_result(s):
     s.add_steps(s.some((0, 0, 1), lambda: f"{s.member()} " + s.pick("restart", "restart --all", "daemon-crash", "node standby")))
 
 
+def stalled_join(s):
+    """A daemon hangs and cannot be killed while the other nodes join. It resumes before or after they continue without it."""
+    s.settings += ["unkillable=true", f"prefer={s.member()}"]
+    s.maybe(0.25, "promotable=true", "group=true", "stickiness=100", "action-time=3000", s.pick("remotes=1", "fencing=fabric"))
+    s.maybe(0.1, "old-level=4 old-from=2")
+    hung = s.member()
+    others = [member for member in s.members if member != hung]
+    s.lines.append(f"+30000ms {s.member()} " + s.pick("false-hint A", "resource ban A", "resource update A mark1=1", "restart --all"))
+    steps = [f"{node} " + s.pick("restart", "restart", "daemon-crash", "corosync-crash for 500ms", "partition for 9000ms",
+                                 "power-loss for 12000ms") for node in others]
+    steps.insert(s.pick(0, 0, 1), f"{hung} daemon-hang for {s.random.randrange(25000, 140000)}ms")
+    s.add_steps(steps)
+    s.lines += s.some((0, 1, 2), lambda: f"+{s.random.randrange(60000)}ms {s.pick(*others)} " + s.pick(
+        "restart", "daemon-crash", "resource update A mark2=1", "service-crash A", "node standby", "resource refresh"))
+
+
 def failed_action(s):
     """An agent fails briefly during a move or a reload. Actions are fast, so much happens within one second."""
     s.settings += ["allow-migrate=true", "reloadable=true"]
@@ -212,7 +228,8 @@ def healing(s):
     s.lines.append(f"+400000ms {s.member()} false-hint A")
 
 
-FAMILIES = (lost_state, lost_target, lost_source, lost_result, failed_action, failed_container, overlapping_commands, outages, healing)
+FAMILIES = (lost_state, lost_target, lost_source, lost_result, stalled_join, failed_action, failed_container, overlapping_commands,
+            outages, healing)
 
 
 def scenario_of(seed):

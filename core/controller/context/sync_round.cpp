@@ -194,6 +194,12 @@ bool SyncRound::has_rival(const std::vector<std::uint32_t>& seniority) const {
   });
 }
 
+bool SyncRound::is_in_offered_cluster(std::uint32_t member) const {
+  return std::ranges::any_of(offers_, [&](const auto& entry) {
+    return std::ranges::count(entry.second.seniority, member) > 0;
+  });
+}
+
 /// The members that are not among the winners follow them in seniority.
 void SyncRound::add_joiners(SyncResult& result) const {
   std::set<std::string> names;

@@ -63,6 +63,8 @@ class SyncRound {
   std::vector<std::uint32_t> exclude_too_old();
   /// Whether an offer came from another running cluster than that of `seniority`.
   bool has_rival(const std::vector<std::uint32_t>& seniority) const;
+  /// Whether an offer came from a running cluster that still has this member.
+  bool is_in_offered_cluster(std::uint32_t member) const;
   /// Whose state wins: of a quorate cluster, else of those who know the last configuration that
   /// most nodes had, else the newest configuration, else of a running cluster, else of the most
   /// members, else the most updates, else the lowest id. A higher admin_epoch comes before all but

@@ -15,6 +15,8 @@ namespace {
 constexpr Duration kSyncTimeout{10'000};
 /// A member that was dropped for its silence is unlikely to send an offer.
 constexpr Duration kTimeoutAfterSilence{1'000};
+/// systemd replaces a daemon that hangs within this many timeouts, if it can kill that daemon.
+constexpr int kMaxTimeouts = 3;
 constexpr std::uint64_t kNextRing = 4;  ///< so far apart are the numbers of two rings in succession
 /// More rounds than a cluster ever has.
 constexpr std::uint64_t kFarAhead = 1ULL << 32U;
@@ -125,6 +127,7 @@ void Join::change_view(const model::View& view) {
   for (const std::uint32_t id : ids_of(node_.view().members)) {
     if (!contains(remaining, id)) {
       parts_.dc.daemon_returned(id);
+      timeouts_.erase(id);
     }
   }
   if (cluster != nullptr) {
@@ -178,6 +181,11 @@ void Join::drop_silent(const MemberSilent& silent) {
     }
     return;
   }
+  rejoin_after_stall();
+}
+
+/// The other members have continued as if this daemon had exited, so it acts as its own successor.
+void Join::rejoin_after_stall() {
   const model::View view = node_.view();
   if (const std::optional<RestartRecord>& record = parts_.recorder.saved()) {
     parts_.predecessor.take_over(*record, node_.now().wall);
@@ -374,6 +382,7 @@ void Join::offer_when_met() {
 }
 
 void Join::receive_offer(std::uint32_t from, const Offer& offer) {
+  timeouts_.erase(from);
   if (offer.view != view_fingerprint()) {
     return;  // of a view that is over
   }
@@ -404,10 +413,17 @@ void Join::receive_offer(std::uint32_t from, const Offer& offer) {
 /// All members have received the same offers at this point.
 void Join::end_round(const EndRound& end) {
   SyncRound* const open = round();
-  if (open != nullptr && open->ballot() == end.ballot && open->has_offer_of(node_.self().id)) {
+  const bool is_ended = open != nullptr && open->ballot() == end.ballot;
+  const bool is_silent = open != nullptr && !open->has_offer_of(node_.self().id);
+  if (is_ended && !is_silent) {
     const std::vector<std::uint32_t> silent = open->silent();
     open->pass_over_silent();
     conclude_round(silent);
+  } else if (is_silent && (is_ended || node_.place().is_behind()) &&
+             supports(level_, Feature::silent_members)) {
+    // The late offer of this node must not complete a round that has ended for the others. After a
+    // stall, they may not have seen its ballot.
+    node_.is<InCluster>() ? rejoin_after_stall() : begin_round(ballot_ + 1);
   }
 }
 
@@ -645,45 +661,51 @@ void Join::sync_overdue() {
     begin_round(ballot_ + 1);
     return;
   }
-  if (round() != nullptr) {
-    go_on_without_silent();
-  }
+  const bool is_closing = round() != nullptr && go_on_without_silent();
   if (parts_.departure.is_leaving() && !node_.synced()) {
     parts_.departure.begin_local_shutdown();
   } else if (node_.is<Receiving>()) {
     node_.note(LogLevel::warning, "sync_timeout",
                "timed out waiting for the cluster state; requesting it again");
     begin_round(ballot_ + 1);
-  } else if (node_.is<Joining>() && round()->silent().size() + 1 == node_.view().members.size()) {
-    // Members of the first release that saw no node arrive ignore a newcomer's low ballots.
-    begin_round(ballot_ + kFarAhead);
   } else if (round() != nullptr) {
+    if (!is_closing && node_.is<Joining>() &&
+        round()->silent().size() + 1 == node_.view().members.size()) {
+      // Members of the first release that saw no node arrive ignore a newcomer's low ballots.
+      begin_round(ballot_ + kFarAhead);
+    }
     node_.arm(Timer::sync_watch, kSyncTimeout);
   }
 }
 
-/// A silent member is not part of a running cluster.
-bool Join::may_close_round() const {
-  const auto* cluster = parts_.place.in<InCluster>();
-  if (cluster == nullptr || cluster->admission->round.has_rival(node_.nodes().seniority())) {
-    return false;
+/// A running cluster drops its own silent members (MemberSilent), and does not wait for a newcomer.
+/// Without such a cluster, or with several, the silent member may have the state that should win.
+bool Join::may_close(const SyncRound& round) const {
+  const std::vector<std::uint32_t> silent = round.silent();
+  if (node_.is<InCluster>() && !round.has_rival(node_.nodes().seniority())) {
+    return std::ranges::none_of(
+        silent, [this](std::uint32_t id) { return contains(node_.nodes().seniority(), id); });
   }
-  const std::vector<std::uint32_t> silent = cluster->admission->round.silent();
-  return std::none_of(silent.begin(), silent.end(),
-                      [this](std::uint32_t id) { return contains(node_.nodes().seniority(), id); });
+  return supports(round.level(), Feature::silent_members) &&
+         std::ranges::all_of(silent, [&](std::uint32_t id) {
+           return timeouts_.at(id) >= kMaxTimeouts && !round.is_in_offered_cluster(id);
+         });
 }
 
-/// A newcomer that hangs must not stop those who work; one of ours that hangs is waited for.
-void Join::go_on_without_silent() {
-  const std::vector<std::uint32_t> silent = round()->silent();
+/// Returns whether the round is about to end without the silent members.
+bool Join::go_on_without_silent() {
+  // A pause of corosync accuses no member, and one of this node is only one timeout.
+  const bool counts = round()->has_offer_of(node_.self().id);
   std::string names;
-  for (const std::uint32_t id : silent) {
+  for (const std::uint32_t id : round()->silent()) {
+    timeouts_[id] += counts ? 1 : 0;
     names += (names.empty() ? "" : " ") + node_.name_of(id);
   }
   node_.note(LogLevel::error, "join_stalled",
              "join is stalled because some members do not respond; their mainstayd may be hung",
              {{"silent", names}});
-  if (may_close_round()) {
+  const bool closes = may_close(*round());
+  if (closes) {
     if (supports(round()->level(), Feature::closable_rounds)) {
       node_.send(EndRound{ballot_});
     } else {
@@ -695,6 +717,7 @@ void Join::go_on_without_silent() {
         "this node is still joining the cluster and has received no response from " + names +
         "; nothing was changed");
   }
+  return closes;
 }
 
 void Join::check(Invariants& invariants) const {

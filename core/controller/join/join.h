@@ -93,8 +93,9 @@ class Join {
   void leave_cluster(OutOfCluster next, const std::string& why);
   void enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nodes,
                      std::uint32_t configuration_from);
-  void go_on_without_silent();
-  bool may_close_round() const;
+  void rejoin_after_stall();
+  bool go_on_without_silent();
+  bool may_close(const SyncRound& round) const;
 
   Context& node_;
   Parts parts_;
@@ -102,6 +103,7 @@ class Join {
   int level_;
   std::uint64_t ballot_ = 0;  ///< highest seen
   std::map<std::uint32_t, int> member_levels_;
+  std::map<std::uint32_t, int> timeouts_;  ///< of rounds, since each member's last offer
   std::vector<std::uint32_t> too_old_;
 };
 

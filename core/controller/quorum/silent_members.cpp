@@ -25,8 +25,9 @@ void SilentMembers::heartbeat_returned() {
     return;
   }
   std::map<std::uint32_t, Duration> silences;
-  for (const auto& [id, member] : node_.nodes().members()) {
-    if (id == node_.self().id || member.leaving) {
+  // A member that is leaving counts: until it has exited, no junior member becomes the DC.
+  for (const std::uint32_t id : node_.nodes().seniority()) {
+    if (id == node_.self().id) {
       continue;
     }
     const auto known = silences_.find(id);
@@ -34,7 +35,7 @@ void SilentMembers::heartbeat_returned() {
         known == silences_.end() ? Duration{0} : known->second + passed;
     if (silence >= kSilenceLimit &&
         silence + lost_daemon_timeout(node_.cib()) >= kEarliestFencing) {
-      node_.send(MemberSilent{id, member.session});
+      node_.send(MemberSilent{id, node_.nodes().members().at(id).session});
     }
   }
   silences_ = std::move(silences);

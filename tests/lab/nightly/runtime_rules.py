@@ -10,11 +10,16 @@ FREEZER = "/sys/fs/cgroup/system.slice/mainstayd.service/cgroup.freeze"
 
 
 @pytest.fixture
-def cluster(lab):
+def fenced():
+    return set()
+
+
+@pytest.fixture
+def cluster(lab, fenced):
     made = GatedCluster(lab)
     made.start()
     yield made
-    assert not lab.bmcs.switched
+    assert {host for host, _ in lab.bmcs.switched} == fenced
 
 
 def restart(cluster, *nodes):
@@ -115,6 +120,25 @@ def test_frozen_dc_blocks_no_recovery(cluster):
     cluster.await_action(cluster.shell, "start", "Db", "end")
     cluster.type(dc, f"echo 0 >{FREEZER}")
     cluster.shows(rf"\* Online: \[ {' '.join(cluster.nodes)} \]", f"Db.*Started {cluster.shell}")
+
+
+@pytest.mark.parametrize("node_count, fenced", [(2, {"node1"}), (3, {"node1"}), (2, set())], ids=["2", "3", "resumes"])
+def test_join_continues_without_a_daemon_that_cannot_be_killed(cluster, fenced):
+    cluster.shell = "node2"
+    cluster.configure(f"resource create Db {GATED}", "constraint location Db prefers node1=100 node2=50",
+                      f"resource create Web {GATED}", "constraint location Web prefers node2=50")
+    # Without its watchdog, systemd leaves the frozen daemon in place, like one that waits in the kernel.
+    cluster.type("node1", f"systemctl service-watchdogs no && echo 1 >{FREEZER}")
+    for node in cluster.nodes[1:]:
+        cluster.type(node, "systemctl restart mainstayd")
+    cluster.type_until("node2", f"cat {LOG}", expect=" end probe Web$", timeout=90)
+    if fenced:
+        cluster.shows("Db.*Started node2", "Web.*Started node2", timeout=120)
+    else:
+        cluster.type("node1", f"echo 0 >{FREEZER}")
+        cluster.await_action("node1", "probe", "Db", "end")
+        cluster.shows("Db.*Started node1", "Web.*Started node2", "Health: OK")
+    cluster.type("node2", f"cat {LOG}", reject=" stop " if fenced else " (start|stop) ")
 
 
 @pytest.mark.parametrize("is_diverged", [False, True], ids=["ancestor", "diverged"])
