@@ -133,6 +133,12 @@ def as_read_by_pacemaker(cib):
             for member in cib.iterfind("configuration/nodes/node"):
                 child(cib.find("configuration/constraints"), "rsc_location", id=f"lost-{name}-{member.get('id')}", rsc=name,
                       node=member.get("uname"), score="-INFINITY")
+    # Pacemaker compares the parameters of a start, but not those of a demotion. Both leave the instance unpromoted.
+    for history in cib.iter("lrm_resource"):
+        entry = history.find("lrm_rsc_op[@operation='demote'][@rc-code='0']")
+        if entry is not None and all(each is entry or each.get("rc-code") == "8" for each in history):
+            history[:] = [entry]
+            entry.attrib |= {"operation": "start", "operation_key": f"{history.get('id')}_start_0"}
     if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
         child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")
     for meta in cib.iterfind(".//clone/meta_attributes/nvpair[@name='clone-node-max'][@value='2']/.."):
