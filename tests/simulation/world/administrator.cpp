@@ -246,6 +246,12 @@ void Administrator::upgrade(Node& node) {
   if (has_watchdog(world_.scenario) && !world_.remotes.empty()) {
     next_upgrade_ = world_.loop.now() + kUpgradePause;
   }
+  // The manual requires synchronized clocks for this upgrade.
+  if (!controller::supports(node.level, controller::Feature::heartbeats)) {
+    for (Node& each : world_.nodes) {
+      each.clock_skew = Duration{0};
+    }
+  }
   execute(node, {"upgrade"}, {});
 }
 
