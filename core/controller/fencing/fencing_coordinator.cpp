@@ -78,6 +78,13 @@ bool completes_reboot(const fencing::Fencing& fencing, const fencing::Attempt& a
 
 }  // namespace
 
+void FencingCoordinator::note_view() {
+  latecomers_.note(node_.view(), node_.now().steady);
+  for (PendingStep& step : steps_) {
+    step.has_kept_quorum = step.has_kept_quorum && node_.view().quorate;
+  }
+}
+
 /// With what changes, a fencing that was given up on may succeed.
 std::string FencingCoordinator::circumstances() const {
   std::string all = node_.replica().configurations().digest();
@@ -381,7 +388,8 @@ void FencingCoordinator::accept_step(const FenceStep& step, const std::string& t
   steps_.push_back({.id = step.id,
                     .number = step.number,
                     .target = target,
-                    .due = node_.now().steady + attempt.delay});
+                    .due = node_.now().steady + attempt.delay,
+                    .has_kept_quorum = node_.view().quorate});
   if (attempt.delay > Duration{0}) {
     query_power(steps_.back());
   }
@@ -478,15 +486,19 @@ void FencingCoordinator::begin_step(PendingStep& step) {
     node_.emit(RunAction{std::move(request)});
     return;
   }
+  FenceStepEnded ended{
+      .id = step.id, .number = step.number, .outcome = fencing::Outcome::failed, .reason = {}};
   // A 0.2.0 coordinator may order a watchdog step without the delay.
-  const bool has_waited =
-      device != nullptr &&
-      attempt.delay >= fencing::delay_of(*device, step.target, attempt.action, 0);
-  node_.send(
-      FenceStepEnded{.id = step.id,
-                     .number = step.number,
-                     .outcome = has_waited ? fencing::Outcome::succeeded : fencing::Outcome::failed,
-                     .reason = has_waited ? "" : "the fence device is no longer configured"});
+  if (device == nullptr ||
+      attempt.delay < fencing::delay_of(*device, step.target, attempt.action, 0)) {
+    ended.reason = "the fence device is no longer configured";
+  } else if (!step.has_kept_quorum) {
+    // Only a quorum here proves that the target has none, and has stopped feeding its watchdog.
+    ended.reason = "watchdog fencing requires quorum";
+  } else {
+    ended.outcome = fencing::Outcome::succeeded;
+  }
+  node_.send(std::move(ended));
 }
 
 std::optional<FenceStepEnded> FencingCoordinator::agent_finished(

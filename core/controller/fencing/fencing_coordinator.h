@@ -40,7 +40,7 @@ class FencingCoordinator {
   /// The message that reports an agent's outcome; none if the step is no longer wanted.
   std::optional<FenceStepEnded> agent_finished(const model::ActionOutcome& outcome);
 
-  void note_view() { latecomers_.note(node_.view(), node_.now().steady); }
+  void note_view();
   /// Sends the request for a fence action of the DC's plan.
   void request(const std::string& id, const model::GraphAction& action);
   /// For the DC's next plan. Arms Timer::fence_retry for the end of the first pause.
@@ -62,6 +62,7 @@ class FencingCoordinator {
     std::uint64_t number = 0;
     std::string target{};
     TimePoint due{};                          ///< its delay is over
+    bool has_kept_quorum = false;             ///< since its delay began
     std::optional<std::uint64_t> call = {};   ///< set once it has begun
     std::optional<std::uint64_t> query = {};  ///< for the power state, during the delay
   };
