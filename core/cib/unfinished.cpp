@@ -3,6 +3,9 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
+#include "core/cib/print.h"
+#include "core/cib/query.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/model/operation_codes.h"
@@ -18,6 +21,18 @@ pugi::xml_node histories_on(const Document& document, const std::string& node) {
 
 pugi::xml_node last_action_of(const pugi::xml_node& history) {
   return child_with(history, "lrm_rsc_op", "id", std::string(value_of(history, "id")) + "_last_0");
+}
+
+Edit pending_reversal(const Document& document, const std::string& node,
+                      const std::string& resource, const std::string& key) {
+  Edit edit = result_removal(node, resource,
+                             formatted("{}:{};{}", model::kOpPending, model::kOcfUnknown, key));
+  edit.kind = Edit::Kind::remove;
+  if (const auto last = last_action_of(find_history(TreeAccess::of(document), node, resource))) {
+    edit.kind = Edit::Kind::replace;
+    print(edit.xml, last, 0);
+  }
+  return edit;
 }
 
 std::vector<std::string> unconfirmed_changes(const Document& document, const std::string& node) {

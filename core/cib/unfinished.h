@@ -12,6 +12,11 @@ namespace mainstay::cib {
 /// The entry of an lrm_resource for its last action or probe; null if it has none.
 pugi::xml_node last_action_of(const pugi::xml_node& history);
 
+/// Call it before the action with this transition key is recorded as pending. The edit then
+/// restores the present entry of the last action. It fails if the pending entry is no longer there.
+Edit pending_reversal(const Document& document, const std::string& node,
+                      const std::string& resource, const std::string& key);
+
 /// The resources that have a pending change on that node, or whose last action there is a demotion
 /// or a stop that has not succeeded.
 std::vector<std::string> unconfirmed_changes(const Document& document, const std::string& node);

@@ -5,14 +5,30 @@
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/cib/unfinished.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 
+/// The DC may have planned a start before it received the request to shut down.
+bool LocalActions::must_refuse(const DispatchedAction& action) const {
+  return node_.place().is_behind() ||
+         (parts_.departure.is_leaving() &&
+          (action.task == Task::start || action.task == Task::promote));
+}
+
+void LocalActions::prepare_refusals(const std::vector<DispatchedAction>& actions) {
+  for (const DispatchedAction& action : actions) {
+    if (must_refuse(action) && action.node == node_.self().name && !is_of_connection(action) &&
+        (changes_state(action.task) || is_reload(action.task))) {
+      node_.send_edit(
+          {cib::pending_reversal(node_.cib(), action.node, action.resource, action.key)});
+    }
+  }
+}
+
 void LocalActions::run(const DispatchedAction& action) {
-  // The DC may have planned a start before it received the request to shut down.
-  if (node_.place().is_behind() || (parts_.departure.is_leaving() &&
-                                    (action.task == Task::start || action.task == Task::promote))) {
+  if (must_refuse(action)) {
     refuse(action);
     return;
   }

@@ -26,6 +26,9 @@ class LocalActions {
   LocalActions(Context& node, Parts parts, std::string uuid)
       : node_(node), parts_(parts), uuid_(std::move(uuid)) {}
 
+  /// Call it before the actions are recorded as pending. One that this node refuses must leave the
+  /// history as it was, with the role and the parameters of the running resource.
+  void prepare_refusals(const std::vector<DispatchedAction>& actions);
   void run(const DispatchedAction& action);
   void finished(const model::ActionOutcome& outcome);
   /// Probes the `started` resources that have no history and that no plan would probe.
@@ -39,6 +42,7 @@ class LocalActions {
   void barrier_returned(std::uint64_t number);
 
  private:
+  bool must_refuse(const DispatchedAction& action) const;
   void refuse(const DispatchedAction& action);
   void probe_hidden(const std::vector<std::string>& started);
   void forget_missing_agents();

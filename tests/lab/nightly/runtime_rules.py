@@ -122,6 +122,19 @@ def test_frozen_dc_blocks_no_recovery(cluster):
     cluster.shows(rf"\* Online: \[ {' '.join(cluster.nodes)} \]", f"Db.*Started {cluster.shell}")
 
 
+@pytest.mark.parametrize("node_count", [2, 3])
+def test_stalled_daemon_applies_new_parameters(cluster):
+    cluster.shell = cluster.status()["cluster"]["dc"]
+    stalled = next(node for node in cluster.nodes if node != cluster.shell)
+    cluster.configure(f"resource create Db {GATED} op monitor interval=10s", f"constraint location Db prefers {stalled}")
+    cluster.type(stalled, f"echo 1 >{FREEZER}")
+    cluster.type(cluster.shell, "systemd-run mainstay resource update Db instance=new")
+    cluster.type_until(cluster.shell, "journalctl -u mainstayd", expect="waiting for nodes to write the configuration")
+    cluster.type(stalled, f"echo 0 >{FREEZER}")
+    cluster.type_until(stalled, "ls /run/gated", expect="state-new", reject="state-Db")
+    cluster.shows(f"Db.*Started {stalled}", "Health: OK")
+
+
 @pytest.mark.parametrize("node_count, fenced", [(2, {"node1"}), (3, {"node1"}), (2, set())], ids=["2", "3", "resumes"])
 def test_join_continues_without_a_daemon_that_cannot_be_killed(cluster, fenced):
     cluster.shell = "node2"
