@@ -66,10 +66,12 @@ void ActionLog::on_killed(NodeId node, const std::string& instance) {
   std::erase_if(recent_, is_killed);
 }
 
-void ActionLog::on_disconnected(NodeId node) {
-  for (const Action& action : running()) {
-    if (action.node == node && action.task == "stop") {
-      progress_[action.resource].try_emplace({node, action.instance});
+void ActionLog::on_results_lost(NodeId node, TimePoint since) {
+  for (const auto& [plan, actions] : begun_) {
+    for (const Action& action : actions) {
+      if (action.node == node && action.task == "stop" && action.end > since) {
+        progress_[action.resource].try_emplace({node, action.instance});
+      }
     }
   }
 }

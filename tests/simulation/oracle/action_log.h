@@ -33,8 +33,8 @@ class ActionLog {
   void on_begin(const Action& action);
   /// The agent host has died during an action of the instance.
   void on_killed(NodeId node, const std::string& instance);
-  /// The node has lost corosync, so the cluster receives no result of its running stops.
-  void on_disconnected(NodeId node);
+  /// The cluster receives no result of the node's stops that end after `since`.
+  void on_results_lost(NodeId node, TimePoint since);
 
   std::vector<Action> running() const;
   TimePoint last_begin() const { return last_begin_; }

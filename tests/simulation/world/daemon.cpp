@@ -129,7 +129,7 @@ void Daemon::observe(const controller::Effect& effect) {
     const Args words = split(note->fields.front().second);  // TASK RESOURCE on NODE
     world_.failures.on_unanswered(words.at(0), words.at(1), node_id(words.back()));
   } else if (note != nullptr && std::string_view(note->event) == "corosync_lost") {
-    world_.actions.on_disconnected(machine_.id);
+    world_.actions.on_results_lost(machine_.id, world_.loop.now());
   } else if (note != nullptr && std::string_view(note->event) == "shutdown_incomplete") {
     has_escalated_ = world_.scenario.sets("shutdown-escalation=");
     if (has_escalated_) {

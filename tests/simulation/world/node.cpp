@@ -280,6 +280,9 @@ void Node::end_daemon() {
 void Node::crash_daemon() {
   if (daemon) {
     world_.trace("{}: mainstayd crashes", name);
+    if (daemon->loop().hangs()) {
+      world_.actions.on_results_lost(id, daemon->loop().hung_since());
+    }
     end_daemon();
     world_.loop.after(kRestartSec, [this] { start_units(); });
   }

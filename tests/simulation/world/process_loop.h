@@ -21,9 +21,13 @@ class ProcessLoop final : public os::Loop {
   ProcessLoop(World& world, Node& node) : world_(world), node_(node) {}
 
   /// Until resume(), callbacks that are due wait.
-  void hang() { hangs_ = true; }
+  void hang() {
+    hung_since_ = hangs_ ? hung_since_ : steady();
+    hangs_ = true;
+  }
   void resume();
   bool hangs() const { return hangs_; }
+  TimePoint hung_since() const { return hung_since_; }
   /// Notifies the watch of the agents' directories.
   void on_agents_changed();
   void after(Duration delay, Callback callback);
@@ -42,6 +46,7 @@ class ProcessLoop final : public os::Loop {
   World& world_;
   Node& node_;
   bool hangs_ = false;
+  TimePoint hung_since_;
   std::vector<Callback> backlog_;
   std::unordered_map<std::uint32_t, Callback> timers_;
   std::uint32_t last_timer_ = 0;
