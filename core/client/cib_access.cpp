@@ -150,7 +150,7 @@ Status CibAccess::check_acls(
   return whole ? is_allowed(whole->cib, user) : whole.error();
 }
 
-Result<Snapshot> CibAccess::load_whole(const ipc::QueryStatus& query) const {
+Result<Snapshot> CibAccess::load_whole(ipc::QueryStatus query) const {
   if (is_file()) {
     auto read = may_begin_file && is_blank_file(file_) ? cib::Document() : read_cib_file(file_);
     if (!read) {
@@ -158,6 +158,7 @@ Result<Snapshot> CibAccess::load_whole(const ipc::QueryStatus& query) const {
     }
     return Snapshot{std::move(*read), std::nullopt, host_name(), local_now()};
   }
+  query.accepts_last_known = accepts_last_known;
   auto reply = ask(query);
   if (!reply) {
     return reply.error();
@@ -215,6 +216,16 @@ Status CibAccess::send_request(const ipc::Request& request) const {
 
 Status CibAccess::retry_if_overtaken(const Snapshot& read,
                                      const std::function<Status(const Snapshot&)>& attempt) const {
+  // An outdated snapshot may show that nothing needs to change, and no daemon would check that.
+  if (accepts_last_known) {
+    CibAccess strict = *this;
+    strict.accepts_last_known = false;
+    if (!read.cluster || !read.cluster->is_last_known) {
+      return strict.retry_if_overtaken(read, attempt);
+    }
+    const auto current = strict.load();
+    return current ? strict.retry_if_overtaken(*current, attempt) : current.error();
+  }
   std::optional<Snapshot> reread;
   for (int number = 1; number <= kMaxChangeAttempts; ++number) {
     const Snapshot& used = reread ? *reread : read;

@@ -38,6 +38,9 @@ class CibAccess {
   /// If set, the ACLs of this user also restrict reads and changes (acting_user.h).
   std::string on_behalf_of;
 
+  /// See ipc::QueryStatus::accepts_last_known. A change is never built from such a snapshot.
+  bool accepts_last_known = false;
+
   bool is_file() const { return !file_.empty(); }
   /// Of the cluster: while its node is joining, this waits for some seconds.
   /// Only a snapshot with the default `query` may be used for a change.
@@ -78,7 +81,7 @@ class CibAccess {
   Result<std::string> await_idle(std::optional<Duration> timeout, int interrupt = -1) const;
 
  private:
-  Result<Snapshot> load_whole(const ipc::QueryStatus& query = {}) const;
+  Result<Snapshot> load_whole(ipc::QueryStatus query = {}) const;
   Result<Snapshot> whole_of(const Snapshot& readable) const;
   Status check_acls(
       const std::function<Status(const cib::Document&, const cib::User&)>& is_allowed) const;

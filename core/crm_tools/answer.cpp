@@ -147,12 +147,14 @@ std::string Run::cib_file() {
 CibAccess Run::cib() const {
   CibAccess access(socket, cib_file(), CibAccess::Writing::in_place);
   access.on_behalf_of = user;
+  access.accepts_last_known = true;
   return access;
 }
 
 CibAccess Run::cluster() const {
   CibAccess access(socket, "");
   access.on_behalf_of = user;
+  access.accepts_last_known = true;
   return access;
 }
 

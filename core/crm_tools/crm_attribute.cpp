@@ -218,7 +218,7 @@ int serve(Run& run, AttributeOptions& request) {
   }
   request.node = attribute_target(request.node);
   if (changes && *section == Section::status && !request.name.empty() && request.pattern.empty()) {
-    // On a remote node, a query would wait for the cluster.
+    // On a remote node, a query may have to wait for the cluster.
     return change_transient(run, request, {request.name}, request.node);
   }
   using Scope = ipc::QueryStatus::Scope;

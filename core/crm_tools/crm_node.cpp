@@ -52,7 +52,9 @@ int print_name_of(Run& run, const ipc::ClusterStatus& cluster, std::uint32_t id)
 }
 
 int answer(Run& run, NodeQuery query, std::uint32_t id) {
-  const auto snapshot = run.cluster().load_now({ipc::QueryStatus::Scope::membership});
+  CibAccess access = run.cluster();
+  access.accepts_last_known = query != NodeQuery::quorum;  // Quorum permits an agent to act.
+  const auto snapshot = access.load_now({ipc::QueryStatus::Scope::membership});
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }

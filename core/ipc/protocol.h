@@ -37,6 +37,8 @@ struct QueryStatus {
   Scope scope = Scope::everything;
   std::string node = {};        ///< empty: the local node
   bool accepts_raw_cib = true;  ///< see Reply::is_cib_raw
+  /// A remote node whose cluster does not respond may reply with the state of their last contact.
+  bool accepts_last_known = false;
 };
 /// How long this node's monitors take.
 struct QueryTimes {};
@@ -121,6 +123,7 @@ struct ClusterStatus : model::ClusterStatus {
   std::string daemon_version;
   std::vector<fencing::Fencing> fencings;           ///< under way
   std::vector<fencing::PastFencing> past_fencings;  ///< the oldest first
+  bool is_last_known = false;                       ///< see QueryStatus::accepts_last_known
 };
 
 struct Reply {

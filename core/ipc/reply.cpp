@@ -78,6 +78,7 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec("dc", status.dc);
   codec("idle", status.idle);
   codec.added("stale", status.stale);
+  codec.optional("last_known", status.is_last_known);
   codec("in_flight", status.in_flight);
   codec("blocked", status.blocked);
   codec.optional("waiting", status.waiting);

@@ -38,6 +38,7 @@ static void fields(Codec& codec, QueryStatus& query) {
   codec("scope", Named{query.scope, kScopes, QueryStatus::Scope::everything});
   codec("node", query.node);
   codec("raw_cib", query.accepts_raw_cib);
+  codec.optional("last_known", query.accepts_last_known);
 }
 
 static void fields(Codec& /*codec*/, QueryTimes& /*query*/) {}

@@ -4,7 +4,8 @@ if(MAINSTAY_DEMO)
 endif()
 find_package(OpenSSL 3.0 REQUIRED)
 
-mainstay_library(remote SOURCES remote_controller.cpp remote_role.cpp request_relay.cpp container_init.cpp DEPENDS mainstay_node)
+mainstay_library(remote SOURCES remote_controller.cpp remote_role.cpp request_relay.cpp status_copy.cpp container_init.cpp
+  DEPENDS mainstay_node)
 mainstay_library(remote_tls SOURCES tls_link.cpp listener.cpp DEPENDS mainstay_remote_key mainstay_ipc OpenSSL::SSL Boost::headers)
 
 mainstay_program(mainstay-remote-link DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay SOURCES link_main.cpp DEPENDS mainstay_remote_tls)

@@ -320,6 +320,12 @@ void RemoteController::report(controller::Message message, const std::string& ke
   added.envelope = controller::encode({.session = {}, .sent = {}, .message = std::move(message)});
 }
 
+bool RemoteController::has_unsent(const std::string& attribute) const {
+  const std::uint64_t sent = is_resumed_ ? sent_ - acknowledged_ : 0;
+  return std::ranges::count(reports_.begin() + static_cast<std::ptrdiff_t>(sent), reports_.end(),
+                            attribute, &Report::attribute) > 0;
+}
+
 void RemoteController::take(const link::Acknowledge& message) {
   for (; acknowledged_ < message.number && !reports_.empty(); ++acknowledged_) {
     actions_.erase(reports_.front().key);
@@ -349,7 +355,7 @@ void RemoteController::send_reports() {
     end_session("too many results are waiting for the cluster");
     begin_history("");
   }
-  if (!is_resumed_) {
+  if (!is_resumed_ || host_.has_queued_writes()) {
     return;
   }
   for (; sent_ - acknowledged_ < std::min(reports_.size(), link::kWindow); ++sent_) {

@@ -23,8 +23,10 @@ class RemoteController {
     std::string boot;                                   ///< identifies this boot of the host
     std::string life;                                   ///< identifies this process
     std::function<std::vector<std::string>()> started;  ///< see Executor::started()
-    std::chrono::seconds watchdog{0};                   ///< the timeout; 0: it has none
-    bool relies_on_watchdog = false;                    ///< as the previous process has left it
+    /// While it is true, no report is sent. A queued write must precede its action's result.
+    std::function<bool()> has_queued_writes = [] { return false; };
+    std::chrono::seconds watchdog{0};  ///< the timeout; 0: it has none
+    bool relies_on_watchdog = false;   ///< as the previous process has left it
   };
   explicit RemoteController(Host host) : host_(std::move(host)) {}
 
@@ -36,6 +38,10 @@ class RemoteController {
   std::uint64_t session_link() const { return is_resumed_ ? link_ : 0; }
   /// Whether the node has a session that is not silent.
   bool has_contact(TimePoint now) const;
+  /// Whether the cluster has used this node within that time, and has not released it.
+  bool had_contact(Duration within, TimePoint now) const {
+    return !is_released_ && now - last_contact_ <= within;
+  }
   /// See LocalOperations::excuse_monitors().
   void excuse_monitors() { local_.excuse_monitors(); }
   /// Empty until the cluster has connected.
@@ -48,6 +54,8 @@ class RemoteController {
   bool may_feed_watchdog(TimePoint now) const;
   /// Whether a result or an attribute is not acknowledged yet.
   bool has_reports() const { return !reports_.empty(); }
+  /// Whether a value of the attribute waits to be sent. A relayed write would overtake it.
+  bool has_unsent(const std::string& attribute) const;
 
   void check(Invariants& invariants) const;
 

@@ -10,6 +10,7 @@
 #include "core/node/node.h"
 #include "core/remote/remote_controller.h"
 #include "core/remote/request_relay.h"
+#include "core/remote/status_copy.h"
 
 namespace mainstay::remote {
 
@@ -33,21 +34,30 @@ class RemoteRole final : public node::Role {
   void after_event() override;
   bool is_in_contact() const override;
   bool may_restart() const override { return true; }
-  bool owes_results() const override { return controller_->has_reports(); }
+  bool owes_results() const override { return controller_->has_reports() || relay_.has_queued(); }
   /// The controller withdraws the watchdog with its Left effect.
   bool needs_watchdog() const override { return true; }
   void check(Invariants& invariants) override { controller_->check(invariants); }
   void on_shutdown() override;
 
   void beat_links();
-  void queue_attribute(std::uint64_t id, const model::AttributeUpdate& update);
-  void queue_unless_answered(std::uint64_t id, const model::AttributeUpdate& update);
+  StatusCopy::Send sender();
+  void take_reply(const controller::Relayed& reply);
+  StatusCopy& copy_for(const ipc::QueryStatus& query);
+  bool is_own(const ipc::ChangeAttribute& request) const;
+  /// These leave the request in the relay if only the cluster can answer it.
+  void answer_alone(std::uint64_t id, const ipc::ChangeAttribute& request);
+  void answer_alone(std::uint64_t id, const ipc::QueryStatus& query);
+  template <class Request>
+  void answer_soon(std::uint64_t id, const Request& request, bool may_relay = true);
 
   node::Node& node_;
   os::Loop& loop_;
   node::Links& links_;
   std::string life_;
   RequestRelay relay_;
+  StatusCopy attributes_;  ///< They stay current when the whole CIB is too large for that.
+  StatusCopy everything_;
   os::Timer next_beat_{loop_};
   std::optional<RemoteController> controller_;  ///< from start() on
   WhileAlive while_alive_;

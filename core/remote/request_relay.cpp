@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/remote/request_relay.h"
 
-#include "core/controller/wire/link_protocol.h"
+#include <algorithm>
+
 #include "core/ipc/audited_command.h"
 
 namespace mainstay::remote {
@@ -36,15 +37,52 @@ void RequestRelay::add(std::uint64_t id, const ipc::Request& request, const std:
 }
 
 void RequestRelay::withdraw(std::uint64_t id) {
-  if (const auto found = pending_.extract(id); found && found.mapped().link != 0) {
-    outputs_.send(found.mapped().link, controller::link::to_frame(controller::link::Relay{id, {}}));
+  const auto found = pending_.find(id);
+  if (found == pending_.end() || found->second.is_queued) {
+    return;
+  }
+  const std::uint64_t link = found->second.link;
+  pending_.erase(found);
+  if (link != 0) {
+    outputs_.send(link, controller::link::to_frame(controller::link::Relay{id, {}}));
   }
 }
 
+bool RequestRelay::take_back(std::uint64_t id) {
+  if (const Pending& request = pending_.at(id); request.link != 0 && !request.is_repeatable) {
+    return false;
+  }
+  withdraw(id);
+  return true;
+}
+
+bool RequestRelay::queue(std::uint64_t id, TimePoint now) {
+  Pending& request = pending_.at(id);
+  // Clients that wait without a limit could otherwise keep it out of the window forever.
+  if (!request.is_repeatable || queued_ >= kMaxQueued || pending_.size() - queued_ > kWindow) {
+    return false;
+  }
+  request.is_queued = true;
+  ++queued_;
+  request.deadline = now + kOutageTimeout;
+  return true;
+}
+
 void RequestRelay::take_reply(std::uint64_t id, const std::string& body) {
-  if (pending_.erase(id) > 0) {
+  if (pending_.contains(id)) {
     const Result<ipc::Reply> reply = ipc::decode_reply(body);
-    reply ? outputs_.answer(id, *reply) : outputs_.answer(id, {.error = reply.error()});
+    reply ? finish(id, *reply) : finish(id, {.error = reply.error()});
+  }
+}
+
+void RequestRelay::finish(std::uint64_t id, const ipc::Reply& reply) {
+  if (!pending_.extract(id).mapped().is_queued) {
+    outputs_.answer(id, reply);
+    return;
+  }
+  --queued_;
+  if (reply.error) {
+    outputs_.lose(*reply.error);
   }
 }
 
@@ -56,17 +94,15 @@ void RequestRelay::advance(std::uint64_t link, TimePoint now) {
     const bool is_interrupted = request.link != 0 && request.link != link;
     if (is_interrupted) {
       request.link = 0;
-      request.deadline = now + kSessionTimeout;
+      request.deadline = std::max(request.deadline, now + kSessionTimeout);
     }
     if (is_interrupted && !request.is_repeatable) {
-      pending_.erase(id);
-      outputs_.answer(id, {.error = fail(Errc::unavailable,
-                                         "the connection to the cluster was lost, so the result of "
-                                         "the request is unknown. Check it before you try again")});
+      finish(id, {.error = fail(Errc::unavailable,
+                                "the connection to the cluster was lost, so the result of "
+                                "the request is unknown. Check it before you try again")});
     } else if (link == 0 && request.deadline <= now) {
-      pending_.erase(id);
-      outputs_.answer(id, {.error = not_connected()});
-    } else if (place++ < controller::link::kWindow && std::exchange(request.link, link) != link) {
+      finish(id, {.error = not_connected()});
+    } else if (place++ < kWindow && std::exchange(request.link, link) != link) {
       outputs_.send(link, request.frame);
     }
   }

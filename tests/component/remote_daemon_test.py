@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """mainstayd and mainstay-remoted over real TLS, with fencing enabled. Usage: remote_daemon_test.py BUILD [TEST]..."""
 
+import concurrent.futures
 import hmac
 import os
 import signal
@@ -70,6 +71,36 @@ class RemoteDaemon(unittest.TestCase):
         self.assertIn('host="far1" value="7"', self.cluster.run("-Q", "-n", "score", tool="attrd_updater", on="far1").stdout)
         self.assertEqual(self.cluster.run("-l", "reboot", "-N", "far1", "-n", "score", "-Gq", tool="crm_attribute").stdout, "7\n")
         self.cluster.run("resource", "meta", "A", "note=1", on="far1")
+
+    def test_tools_do_not_wait_for_a_silent_cluster(self):
+        def tool(line):
+            return self.cluster.run(*line.split()[1:], tool=line.split()[0], on="far1")
+
+        self.cluster.run("node", "attribute", "node1", "rack=1")
+        self.cluster.run("-n", "score", "-U", "1", tool="attrd_updater")
+        reads = ["crm_attribute -N node1 -l reboot -n score -Gq", "attrd_updater -Q -A -n score", "crm_node -l", "cibadmin -Q",
+                 "crm_resource -r A --locate"]
+        for line in reads:
+            tool(line)
+        self.cluster.run("-n", "score", "-U", "2", "--wait=cluster", tool="attrd_updater")
+        for _ in range(2):  # The two requests of each copy precede these on the link.
+            tool("crm_node -l")
+        before = [tool(line).stdout for line in reads]
+        self.assertEqual(before[0], "2\n")
+        self.cluster.processes["node1"].send_signal(signal.SIGSTOP)
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            try:
+                # The copy already has this value, but only the cluster can confirm a permanent write.
+                permanent = pool.submit(tool, "crm_attribute -N node1 -l forever -n rack -v 1")
+                self.assertEqual([tool(line).stdout for line in reads], before)
+                for value in 3, 4:
+                    tool(f"crm_attribute -N node1 -l reboot -n score -v {value}")
+                self.assertFalse(permanent.done())
+            finally:
+                self.cluster.processes["node1"].send_signal(signal.SIGCONT)
+        permanent.result()
+        self.cluster.until(lambda: tool(reads[0]).stdout == "4\n")
+        self.assert_undisturbed()
 
     def test_acls_apply_with_the_name_of_the_node(self):
         self.cluster.run("acl", "role", "create", "reader", "read", "xpath", "/cib")

@@ -91,7 +91,7 @@ def test_remote_monitor_outlasts_a_silent_cluster(lab, cluster):
     cluster.configure(f"resource create Db {GATED} op monitor interval=1s timeout=5s", f"constraint location Db prefers {FAR}")
     cluster.cli("cluster config update totem token=60000")
     cluster.type_until("node1", "corosync-cmapctl -g runtime.config.totem.token", expect="60000")
-    cluster.type(FAR, "echo 'crm_attribute -l reboot -n lag -G -d 0' >/run/gated/monitor")
+    cluster.type(FAR, "echo 'crm_attribute -l forever -n runs -v $$' >/run/gated/monitor")
     holder = lab.hosts[cluster.node_of(FAR)]
     holder.pull_cables()
     cluster.type(FAR, f"for n in 1 2 3; do timeout 10 {TOOLS}/crm_attribute -l reboot -n lag -v $n || exit; done")
@@ -100,6 +100,25 @@ def test_remote_monitor_outlasts_a_silent_cluster(lab, cluster):
     cluster.type_until("node2", f"{TOOLS}/crm_attribute -N {FAR} -l reboot -n lag -G -q", expect="^3$")
     cluster.shows(f"Db.*Started {FAR}", reject="Failed")
     assert cluster.events() == []
+
+
+@pytest.mark.parametrize("host_names", [["node1", "node2", FAR], ["node1", "node2", "node3", FAR]], ids=["2", "3"])
+@pytest.mark.hosts(debs=DEBS)
+def test_remote_tools_return_without_membership(lab, cluster):
+    cluster.add_remote()
+    cluster.cli("cluster config update totem token=60000")
+    cluster.type_until("node1", "corosync-cmapctl -g runtime.config.totem.token", expect="60000")
+    holder = lab.hosts[cluster.node_of(FAR)]
+    other = next(node for node in cluster.nodes if node != holder.name)
+    lag = f"timeout 10 {TOOLS}/crm_attribute -N {other} -l reboot -n lag"
+    cluster.type(FAR, f"{lag} -v 0")
+    cluster.settle()
+    reads = f"{lag} -G -q && timeout 10 {TOOLS}/crm_node -l && timeout 10 {TOOLS}/crm_mon -1"
+    cluster.type(FAR, f"{reads} && {reads}")
+    holder.pull_cables()
+    cluster.type(FAR, f"for n in 1 2 3; do {lag} -v $n && {reads} || exit; done", expect="^0$")
+    holder.plug_cables()
+    cluster.type_until(other, f"{lag} -G -q", expect="^3$")
 
 
 def test_systemd_kills_a_traced_daemon(lab, cluster):
