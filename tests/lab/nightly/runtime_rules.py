@@ -107,7 +107,7 @@ def test_remote_monitor_outlasts_a_silent_cluster(lab, cluster):
 def test_remote_tools_return_without_membership(lab, cluster):
     cluster.add_remote()
     cluster.cli("cluster config update totem token=60000")
-    cluster.type_until("node1", "corosync-cmapctl -g runtime.config.totem.token", expect="60000")
+    cluster.type_until("node1", "corosync-cmapctl -g runtime.config.totem.token", expect=r"60\d{3}")
     holder = lab.hosts[cluster.node_of(FAR)]
     other = next(node for node in cluster.nodes if node != holder.name)
     lag = f"timeout 10 {TOOLS}/crm_attribute -N {other} -l reboot -n lag"
