@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/format.h"
+#include "core/cib/evidence.h"
 #include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
 #include "core/controller/dc/plan_input.h"
@@ -72,8 +73,17 @@ std::string Departure::waits_for(const std::string& node) const {
   if (!running.empty()) {
     return some_of(std::move(running));
   }
-  const std::vector<std::string>& blocked = node_.replica().report().blocked;
-  return blocked.empty() ? "the next transition" : some_of(blocked);
+  if (const std::vector<std::string>& blocked = node_.replica().report().blocked;
+      !blocked.empty()) {
+    return some_of(blocked);
+  }
+  std::vector<std::string> kept;
+  for (cib::ActiveResource& active : cib::active_resources(node_.cib(), node)) {
+    kept.push_back(std::move(active.resource));
+  }
+  return kept.empty() || !node_.is_idle()
+             ? "the next transition"
+             : "resources that are blocked or unmanaged: " + some_of(std::move(kept));
 }
 
 /// Once in a while, for the log.
