@@ -218,7 +218,6 @@ class Run {
 
   /// Names a reason why the cluster could act although only a daemon restarts.
   Exception other_reason_to_act() {
-    const auto is_current = [](const Node& each) { return each.level == controller::kLevel; };
     // The probes after a restart would then find a stopped resource.
     const bool may_have_died_unseen = world_.so_far.sets("service-crash") &&
                                       !world_.plans.configurations().back().manages_everything();
@@ -228,9 +227,9 @@ class Run {
         std::ranges::all_of(lasting_checks(true), &std::string::empty, &Check::defect);
     return first_of(
         {{!is_complete, "a node is missing"},
-         {!std::ranges::all_of(world_.nodes, is_current), "a node runs an earlier release"},
          {world_.failures.needs_cleanup() || may_have_died_unseen, "a failure may last"},
-         {!world_.causes.is_restart_seamless(), "an option lets a restart move resources"},
+         {!world_.causes.is_restart_seamless(),
+          "an option or a release before 0.3.0 lets a restart move resources"},
          {!is_settled, "the cluster has not settled"}});
   }
 

@@ -37,14 +37,10 @@ constexpr auto kMaintenance = std::to_array<std::string_view>({
 });
 
 /// A colocation with the promotable clone only adds to its scores, unless it requires the promoted
-/// role. A dependent with exclusive nodes also attracts its primary only by a score.
+/// role.
 bool has_optional_colocation(const Configuration& configuration) {
-  const auto has_exclusive_nodes = [&](const std::string& id) {
-    return !configuration.primitives.at(id).exclusive.empty();
-  };
-  return std::ranges::any_of(configuration.colocations, [&](const Colocation& each) {
+  return std::ranges::any_of(configuration.colocations, [](const Colocation& each) {
     return !each.is_mandatory() ||
-           std::ranges::any_of(configuration.primitives_in(each.dependent), has_exclusive_nodes) ||
            (each.primary == kPromotable && (each.primary_role.empty() || each.separates()));
   });
 }
@@ -126,9 +122,7 @@ bool Causes::is_restart_seamless() const {
 
 void Causes::on_fault(Node& node, const Step& step, Reach reach) {
   const Scenario& scenario = world_.so_far;
-  // The next daemon waits for a write that has stalled.
-  const bool is_tolerated = reach == Reach::daemon && !node.suffers(Fault::disk_hang) &&
-                            step.duration <= kShortOutage && !has_any() &&
+  const bool is_tolerated = reach == Reach::daemon && step.duration <= kShortOutage && !has_any() &&
                             world_.loop.now() > last_activity_ + seconds(1) &&
                             is_restart_seamless() && !has_watchdog(scenario) && has_settled();
   // Under these settings, the nodes that lose quorum with this one are fenced as well.
@@ -309,8 +303,7 @@ bool Causes::strands(const Node& remote) const {
 }
 
 bool Causes::explain_fencing(const Node& node) const {
-  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled() ||
-         (node.is_remote() && strands(node));
+  return nodes_.contains(node.id) || node.deserves_fencing || (node.is_remote() && strands(node));
 }
 
 }  // namespace mainstay::simulation

@@ -102,15 +102,9 @@ void LastingFailures::on_failure(const model::ResourceEvent& result) {
   }
 }
 
-void LastingFailures::on_unanswered(const std::string& task, const std::string& resource,
-                                    NodeId node) {
-  // A guest in maintenance is not fenced.
-  const bool stays_failed =
-      !can_fence(world_.scenario) || !world_.plans.configurations().back().manages_everything();
-  // A remote node that returns before it is fenced keeps its fail count.
-  const bool keeps_ban = node >= kGuestNode && !world_.scenario.has("failure-timeout");
-  if ((task == "stop" && (stays_failed || keeps_ban)) ||
-      (task == "start" && keeps_bans(world_.scenario))) {
+/// Beside an earlier release, a silent daemon is not treated as lost before its actions time out.
+void LastingFailures::on_unanswered(const std::string& resource) {
+  if (world_.scenario.has("old-level")) {
     add_lasting(resource, world_.loop.now());
   }
 }

@@ -27,7 +27,7 @@ class LastingFailures {
   /// A member has received the result of a failed action.
   void on_failure(const model::ResourceEvent& result);
   /// The cluster counts an action as failed because the node's daemon did not report it in time.
-  void on_unanswered(const std::string& task, const std::string& resource, NodeId node);
+  void on_unanswered(const std::string& resource);
 
   bool needs_cleanup() const { return needs_cleanup_; }
   /// Whether it is time for that cleanup, which the caller must then run.

@@ -72,7 +72,7 @@ void check_running(World& world, const Action& action, Checks& checks) {
            !(is_still_ordered && running.node == action.node && running.changes_state()));
       checks.push_back({"order", action.resource,
                         formatted("the {} begins during the {}", action.text(), running.text()),
-                        first_of({{running.plan->ignores_orderings, kLoop}, {is_hidden, kHidden}}),
+                        is_hidden ? kHidden : "",
                         running.plan == action.plan ? action.plan : nullptr});
     };
     if (is_implied(running, action)) {
@@ -128,16 +128,10 @@ Checks check_predecessor(World& world, const Action& action, const Ordering& ord
            is_steady(world, action.node, *action.plan) ? "" : kHidden}};
 }
 
-/// A failure that does not lead to fencing, or that the node survives, can leave a resource on the
-/// node unmanaged. A node that stops its resources alone cannot wait for its own fencing.
-bool is_blocked(World& world, NodeId id, const std::string& resource) {
-  const Node& node = world.node(id);
-  if (node.is_alone() && node.suffers(Fault::agent_missing, resource)) {
-    return true;  // The stop has failed without reaching an agent.
-  }
-  return world.so_far.sets("on-fail=block") ||
-         (node.deserves_fencing &&
-          (!can_fence(world.scenario) || node.cut_off_since_boot || node.is_alone()));
+/// A node that stops its resources alone cannot wait for its own fencing after a failed stop. With
+/// a missing agent, that stop has run no action.
+bool is_abandoned(const Node& node, const std::string& resource) {
+  return node.is_alone() && (node.deserves_fencing || node.suffers(Fault::agent_missing, resource));
 }
 
 /// For a stop or a demotion. As in Pacemaker, a change of one clone instance restarts only the
@@ -163,15 +157,15 @@ Checks check_dependents(World& world, const Action& action, const Ordering& orde
     if (provider.is_cloned && id != action.node) {
       continue;
     }
-    const bool is_unmanaged = !configuration.manages(ordering.first) ||
-                              configuration.node_has(id, "maintenance") ||
-                              is_blocked(world, id, ordering.first);
-    checks.push_back({"order", action.resource,
-                      formatted("the {} begins before the stop of {} on {}", action.text(),
-                                ordering.first, node_name(id)),
-                      first_of({{is_unbound, "the dependent is not bound to the clone instance"},
-                                {is_unmanaged, "the dependent is unmanaged or blocked"},
-                                {!can_await(world, action, id), kHidden}})});
+    checks.push_back(
+        {"order", action.resource,
+         formatted("the {} begins before the stop of {} on {}", action.text(), ordering.first,
+                   node_name(id)),
+         first_of({{is_unbound, "the dependent is not bound to the clone instance"},
+                   {!configuration.manages(ordering.first), "the dependent is unmanaged"},
+                   {is_abandoned(world.node(id), ordering.first),
+                    "a stop has failed on a node that is alone"},
+                   {!can_await(world, action, id), kHidden}})});
   }
   return checks;
 }

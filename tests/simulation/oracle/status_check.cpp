@@ -146,8 +146,6 @@ class Exceptions {
     const bool is_unmanaged = !configuration_.manages(id) ||
                               may_be_in_maintenance(node_id(fact.node)) ||
                               std::ranges::any_of(display_.facts, holds_it);
-    const bool is_kept = !configuration_.primitives.contains(id) &&
-                         world_.so_far.sets("stop-removed-resources=false");
     const bool is_blocked =
         !world_.node(*partition_.members.begin()).controller()->info().blocked.empty();
     // As in Pacemaker, an instance is not monitored while a change of its role is blocked.
@@ -166,7 +164,6 @@ class Exceptions {
     const bool awaits_stops = spans_nodes && frozen == kBlockedStop;
     return first_of({{is_unmanaged, "the resource is unmanaged"},
                      {awaits_stops, kBlockedStop},
-                     {is_kept, "stop-removed-resources=false"},
                      {may_forget, "failure-timeout, with 0.1.0"},
                      {may_be_unmonitored, "a service has crashed, and an action is blocked"},
                      {!partition_.is_repaired && world_.failures.may_be_overlooked(id),

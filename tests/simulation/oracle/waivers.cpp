@@ -22,8 +22,7 @@ Exception unfenced_failover(const World& world, const std::string& resource) {
                               world.corosync.nodelist().size() > 2 &&
                               !fabric_devices(scenario).empty();
   return first_of(
-      {{!has_fencing(scenario), "stonith-enabled=false"},
-       {!can_fence(scenario), "0.1.0 cannot fence"},
+      {{!can_fence(scenario), "stonith-enabled=false, or a node with 0.1.0"},
        {scenario.sets("startup-fencing=false"), "startup-fencing=false"},
        {fences_blindly, "no-quorum-policy=ignore with fabric fencing"},
        {concerns(world, owners_of(world, {"requires=quorum", "requires=nothing"}), resource),

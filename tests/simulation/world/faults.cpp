@@ -154,12 +154,7 @@ void harm_corosync_helper(World& /*world*/, Node& node, const Step& /*step*/) {
   }
 }
 
-void crash_agent_hosts(World& world, Node& node, const Step& /*step*/) {
-  for (const Action& action : world.actions.running()) {
-    if (action.node == node.id) {
-      world.failures.on_unanswered(action.task, action.resource, action.node);
-    }
-  }
+void crash_agent_hosts(World& /*world*/, Node& node, const Step& /*step*/) {
   std::ranges::for_each(std::vector(node.agent_hosts), &AgentHost::crash);
 }
 
