@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <map>
 #include <optional>
 #include <random>
@@ -26,6 +27,7 @@
 #include "core/cib_edit/file_lineage.h"
 #include "core/cib_edit/instance_limits.h"
 #include "core/cib_edit/replacement.h"
+#include "core/cib_edit/tickets.h"
 #include "core/client/acting_user.h"
 #include "core/client/cib_file.h"
 #include "core/client/invocation.h"
@@ -41,6 +43,20 @@ namespace {
 
 cib::Origin origin() {
   return {CibAccess::kClient, user_name(), host_name()};
+}
+
+/// Only an action has a deadline. Other scripts detect a lost connection by a failed read of the
+/// CIB, and base their changes on it.
+bool may_read_last_known(const ipc::QueryStatus& query) {
+  return query.scope != ipc::QueryStatus::Scope::everything ||
+         std::getenv("OCF_RESOURCE_INSTANCE") != nullptr;  // NOLINT(concurrency-mt-unsafe)
+}
+
+bool grants_a_ticket(const cib::Document& cib) {
+  const auto states = cib.root().child("status").child("tickets").children("ticket_state");
+  return std::any_of(states.begin(), states.end(), [&cib](const pugi::xml_node& state) {
+    return cib_edit::is_granted(cib, state.attribute("id").value());
+  });
 }
 
 /// The pause is random so that writers that collided do not collide again.
@@ -158,7 +174,7 @@ Result<Snapshot> CibAccess::load_whole(ipc::QueryStatus query) const {
     }
     return Snapshot{std::move(*read), std::nullopt, host_name(), local_now()};
   }
-  query.accepts_last_known = accepts_last_known;
+  query.accepts_last_known = accepts_last_known && may_read_last_known(query);
   auto reply = ask(query);
   if (!reply) {
     return reply.error();
@@ -168,6 +184,12 @@ Result<Snapshot> CibAccess::load_whole(ipc::QueryStatus query) const {
   auto parsed = cib::parse_compact_text(std::move(reply->cib));
   if (!parsed) {
     return parsed.error();
+  }
+  // A ticket permits an agent to act, and the cluster may have revoked it since.
+  if (reply->status && reply->status->is_last_known && grants_a_ticket(*parsed)) {
+    CibAccess strict = *this;
+    strict.accepts_last_known = false;
+    return strict.load_whole(query);
   }
   // 0.2.0 does not report whether it has hidden anything.
   const bool is_partial = query.scope == ipc::QueryStatus::Scope::everything &&

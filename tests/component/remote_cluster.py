@@ -99,9 +99,10 @@ class Cluster:
         path = self.directory / "fenced"
         return path.read_text().split() if path.exists() else []
 
-    def run(self, *words, on="node1", tool="mainstay", check=True, text=None):
+    def run(self, *words, on="node1", tool="mainstay", check=True, text=None, environment=()):
         done = subprocess.run([tool, *words], executable=self.build / "bin/mainstay", capture_output=True, text=True, input=text,
-                              check=False, env={**os.environ, "MAINSTAY_SOCKET": str(self.directory / on / "mainstayd.sock")})
+                              check=False,
+                              env={**os.environ, **dict(environment), "MAINSTAY_SOCKET": str(self.directory / on / "mainstayd.sock")})
         assert not check or done.returncode == 0, done.stdout + done.stderr
         return done
 

@@ -3,6 +3,7 @@
 """mainstayd and mainstay-remoted over real TLS, with fencing enabled. Usage: remote_daemon_test.py BUILD [TEST]..."""
 
 import concurrent.futures
+import contextlib
 import hmac
 import os
 import signal
@@ -14,6 +15,8 @@ import unittest
 from pathlib import Path
 
 from remote_cluster import FIRST_PORT, Cluster, connection, enter_namespaces
+
+SCORE = "crm_attribute -N node1 -l reboot -n score "
 
 
 def frame(body):
@@ -72,34 +75,72 @@ class RemoteDaemon(unittest.TestCase):
         self.assertEqual(self.cluster.run("-l", "reboot", "-N", "far1", "-n", "score", "-Gq", tool="crm_attribute").stdout, "7\n")
         self.cluster.run("resource", "meta", "A", "note=1", on="far1")
 
-    def test_tools_do_not_wait_for_a_silent_cluster(self):
-        def tool(line):
-            return self.cluster.run(*line.split()[1:], tool=line.split()[0], on="far1")
+    def tool(self, line, **options):
+        return self.cluster.run(*line.split()[1:], tool=line.split()[0], on="far1", **options)
 
-        self.cluster.run("node", "attribute", "node1", "rack=1")
-        self.cluster.run("-n", "score", "-U", "1", tool="attrd_updater")
-        reads = ["crm_attribute -N node1 -l reboot -n score -Gq", "attrd_updater -Q -A -n score", "crm_node -l", "cibadmin -Q",
-                 "crm_resource -r A --locate"]
-        for line in reads:
-            tool(line)
-        self.cluster.run("-n", "score", "-U", "2", "--wait=cluster", tool="attrd_updater")
-        for _ in range(2):  # The two requests of each copy precede these on the link.
-            tool("crm_node -l")
-        before = [tool(line).stdout for line in reads]
-        self.assertEqual(before[0], "2\n")
+    def agent_tool(self, line, **options):
+        return self.tool(line, environment={"OCF_RESOURCE_INSTANCE": "A"}, **options)
+
+    def fill_copies(self):
+        for line in "cibadmin -Q", "crm_node -l", "crm_node -l", "crm_node -l":  # The requests of each copy precede the last on the link.
+            self.agent_tool(line)
+
+    @contextlib.contextmanager
+    def silent_cluster(self):
+        """Yields a pool for the commands that wait."""
         self.cluster.processes["node1"].send_signal(signal.SIGSTOP)
-        with concurrent.futures.ThreadPoolExecutor() as pool:
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
             try:
-                # The copy already has this value, but only the cluster can confirm a permanent write.
-                permanent = pool.submit(tool, "crm_attribute -N node1 -l forever -n rack -v 1")
-                self.assertEqual([tool(line).stdout for line in reads], before)
-                for value in 3, 4:
-                    tool(f"crm_attribute -N node1 -l reboot -n score -v {value}")
-                self.assertFalse(permanent.done())
+                yield pool
             finally:
                 self.cluster.processes["node1"].send_signal(signal.SIGCONT)
-        permanent.result()
-        self.cluster.until(lambda: tool(reads[0]).stdout == "4\n")
+
+    def test_tools_do_not_wait_for_a_silent_cluster(self):
+        self.cluster.run("node", "attribute", "node1", "rack=1")
+        self.cluster.run("-n", "score", "-U", "1", tool="attrd_updater")
+        self.fill_copies()
+        self.cluster.run("-n", "score", "-U", "2", "--wait=cluster", tool="attrd_updater")
+        self.fill_copies()
+
+        def reads():
+            return ([self.tool(line).stdout for line in (SCORE + "-Gq", "attrd_updater -Q -A -n score", "crm_node -l")]
+                    + [self.agent_tool(line).stdout for line in ("cibadmin -Q", "crm_resource -r A --locate")])
+
+        before = reads()
+        self.assertEqual(before[0], "2\n")
+        with self.silent_cluster() as pool:
+            # The copy already has this value, but only the cluster can confirm a permanent write.
+            waiting = [pool.submit(self.agent_tool, "crm_attribute -N node1 -l forever -n rack -v 1"),
+                       pool.submit(self.agent_tool, "crm_node -q"), pool.submit(self.tool, "crm_mon -1")]
+            self.assertEqual(reads(), before)
+            for value in 3, 4:
+                self.tool(SCORE + f"-v {value}")
+            self.assertEqual([each.done() for each in waiting], [False] * 3)
+        for each in waiting:
+            each.result()
+        self.cluster.until(lambda: self.tool(SCORE + "-Gq").stdout == "4\n")
+        self.assert_undisturbed()
+
+    def test_only_the_cluster_confirms_a_ticket(self):
+        self.cluster.run("-t", "site", "--grant", "--force", tool="crm_ticket")
+        self.fill_copies()
+        with self.silent_cluster() as pool:
+            waiting = [pool.submit(self.agent_tool, line) for line in ("crm_ticket -t site -G granted", "cibadmin -Q")]
+            for _ in range(3):  # These take longer than an answer from the copy.
+                self.agent_tool("crm_node -l")
+            self.assertEqual([each.done() for each in waiting], [False] * 2)
+        self.assertEqual(waiting[0].result().stdout, "true\n")
+
+    def test_tools_do_not_wait_for_a_restart_of_the_cluster_node(self):
+        self.tool(SCORE + "-v 1")
+        self.fill_copies()
+        self.cluster.processes["node1"].kill()
+        self.cluster.processes["node1"].wait()
+        self.assertEqual(self.agent_tool(SCORE + "-Gq").stdout, "1\n")
+        self.assertIn("far1", self.agent_tool("crm_resource -r A --locate").stdout)
+        self.agent_tool(SCORE + "-v 2")
+        self.cluster.start_node()
+        self.cluster.until(lambda: self.tool(SCORE + "-Gq", check=False).stdout == "2\n")
         self.assert_undisturbed()
 
     def test_acls_apply_with_the_name_of_the_node(self):

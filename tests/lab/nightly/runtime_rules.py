@@ -113,7 +113,7 @@ def test_remote_tools_return_without_membership(lab, cluster):
     lag = f"timeout 10 {TOOLS}/crm_attribute -N {other} -l reboot -n lag"
     cluster.type(FAR, f"{lag} -v 0")
     cluster.settle()
-    reads = f"{lag} -G -q && timeout 10 {TOOLS}/crm_node -l && timeout 10 {TOOLS}/crm_mon -1"
+    reads = f"{lag} -G -q && timeout 10 {TOOLS}/crm_node -l && OCF_RESOURCE_INSTANCE=Db timeout 10 {TOOLS}/crm_mon -1"
     cluster.type(FAR, f"{reads} && {reads}")
     holder.pull_cables()
     cluster.type(FAR, f"for n in 1 2 3; do {lag} -v $n && {reads} || exit; done", expect="^0$")
