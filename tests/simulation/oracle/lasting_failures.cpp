@@ -102,11 +102,20 @@ void LastingFailures::on_failure(const model::ResourceEvent& result) {
   }
 }
 
-/// Beside an earlier release, a silent daemon is not treated as lost before its actions time out.
-void LastingFailures::on_unanswered(const std::string& resource) {
+void LastingFailures::on_unanswered(const std::string& task, const std::string& resource,
+                                    NodeId node) {
+  if (task == "start") {
+    unanswered_starts_[primitive_of(resource)].insert(node);
+  }
+  // Beside an earlier release, a silent daemon is not treated as lost before its actions time out.
   if (world_.scenario.has("old-level")) {
     add_lasting(resource, world_.loop.now());
   }
+}
+
+NodeSet LastingFailures::unanswered_starts(const std::string& resource) const {
+  const auto found = unanswered_starts_.find(resource);
+  return found == unanswered_starts_.end() ? NodeSet{} : found->second;
 }
 
 bool LastingFailures::take_cleanup_request() {

@@ -2,6 +2,7 @@
 // The failures that, as in Pacemaker, last until the administrator runs a cleanup.
 #pragma once
 
+#include <map>
 #include <string>
 
 #include "core/model/cluster_event.h"
@@ -27,7 +28,7 @@ class LastingFailures {
   /// A member has received the result of a failed action.
   void on_failure(const model::ResourceEvent& result);
   /// The cluster counts an action as failed because the node's daemon did not report it in time.
-  void on_unanswered(const std::string& resource);
+  void on_unanswered(const std::string& task, const std::string& resource, NodeId node);
 
   bool needs_cleanup() const { return needs_cleanup_; }
   /// Whether it is time for that cleanup, which the caller must then run.
@@ -36,6 +37,8 @@ class LastingFailures {
   Exception holding(const std::string& resource) const;
   /// Whether the resource may have died without the cluster's knowledge.
   bool may_be_overlooked(const std::string& resource) const;
+  /// The nodes on which the cluster must assume that the resource has started.
+  NodeSet unanswered_starts(const std::string& resource) const;
 
  private:
   void require_cleanup(TimePoint after);
@@ -46,6 +49,7 @@ class LastingFailures {
   Names failed_;            ///< The resources with any failure.
   TimePoint last_failure_;  ///< The end of the last action that requires a cleanup.
   TimePoint needed_since_;
+  std::map<std::string, NodeSet> unanswered_starts_;
   int cleanups_ = 0;
   bool had_fault_ = false;
   bool needs_cleanup_ = false;

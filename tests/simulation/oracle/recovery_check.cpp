@@ -73,7 +73,8 @@ class Requirements {
     const Names related = configuration_.related_to(needed);
     const auto is_unmanaged = [&](const std::string& each) {
       return !configuration_.manages(each) ||
-             std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
+             std::ranges::any_of(world_.actions.unstopped(each), holds_resources) ||
+             std::ranges::any_of(world_.failures.unanswered_starts(each), holds_resources);
     };
     return first_of(
         {{std::ranges::any_of(related, is_unmanaged), "a related resource is unmanaged"},

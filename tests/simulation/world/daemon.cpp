@@ -127,7 +127,7 @@ void Daemon::observe(const controller::Effect& effect) {
   } else if (const auto* note = std::get_if<controller::Log>(&effect);
              note != nullptr && std::string_view(note->event) == "action_lost") {
     const Args words = split(note->fields.front().second);  // TASK RESOURCE on NODE
-    world_.failures.on_unanswered(words.at(1));
+    world_.failures.on_unanswered(words.at(0), words.at(1), node_id(words.back()));
   } else if (note != nullptr && std::string_view(note->event) == "corosync_lost") {
     world_.actions.on_results_lost(machine_.id, world_.loop.now());
   } else if (note != nullptr && std::string_view(note->event) == "shutdown_incomplete") {
