@@ -127,6 +127,18 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
   return reasons;
 }
 
+/// Whether a device is usable also depends on sessions, attributes and rules. So the choice of the
+/// device is repeated, instead of watching a list of its inputs.
+bool FencingCoordinator::has_ended(const std::string& target, const Pause& pause) const {
+  if (node_.now().steady < pause.until || pause.unserved_action.empty()) {
+    return node_.now().steady >= pause.until;
+  }
+  const fencing::Fencing trial{
+      .target = target, .action = pause.unserved_action, .client = kCluster};
+  const Result<fencing::FencingConfig> config = config_for(trial);
+  return config && !std::holds_alternative<fencing::Failed>(fencing::next(trial, *config, 0));
+}
+
 planner::Fencings FencingCoordinator::state_for_plan() {
   planner::Fencings fencings{.possible = node_.supports(Feature::fencing),
                              .running = {},
@@ -137,16 +149,15 @@ planner::Fencings FencingCoordinator::state_for_plan() {
   }
   const std::string now = circumstances();
   std::erase_if(pauses_, [&](const auto& entry) {
-    const Pause& pause = entry.second;
-    return pause.circumstances != now || (pause.until && *pause.until <= node_.now().steady);
+    return entry.second.circumstances != now || has_ended(entry.first, entry.second);
   });
   auto [awaited, next] = latecomers_.awaited(node_);
   fencings.awaited = std::move(awaited);
   for (const auto& [target, pause] : pauses_) {
     const fencing::PastFencing* last = last_of(node_.fencings().past(), target);
     fencings.failed[target] = last == nullptr ? "the journal has the reason" : last->reason;
-    if (pause.until) {
-      next = std::min(next.value_or(*pause.until), *pause.until);
+    if (pause.until > node_.now().steady) {
+      next = std::min(next.value_or(pause.until), pause.until);
     }
   }
   if (next) {
@@ -156,15 +167,15 @@ planner::Fencings FencingCoordinator::state_for_plan() {
 }
 
 /// A device's network may be down for a while, so the attempts never end: they only get rarer.
-void FencingCoordinator::failed(const std::string& target, bool tried) {
-  const std::size_t failures = failures_of(node_.fencings().past(), target);
-  const std::size_t allowed = attempts_allowed(node_.cib());
-  if (!tried) {
-    pauses_[target] = {circumstances(), std::nullopt};
-  } else if (failures >= allowed) {
+void FencingCoordinator::failed(const fencing::PastFencing& result, bool tried) {
+  const std::size_t failures = failures_of(node_.fencings().past(), result.target);
+  const std::size_t allowed =
+      tried ? attempts_allowed(node_.cib()) : std::min<std::size_t>(failures, 1);
+  if (failures >= allowed) {
     const int doubled = 1 << std::min<std::size_t>(failures - allowed, 4);
-    pauses_[target] = {circumstances(),
-                       node_.now().steady + std::min(kFirstPause * doubled, kMaxPause)};
+    pauses_[result.target] = {circumstances(),
+                              node_.now().steady + std::min(kFirstPause * doubled, kMaxPause),
+                              tried ? "" : result.action};
   }
 }
 

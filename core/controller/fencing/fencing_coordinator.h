@@ -48,7 +48,7 @@ class FencingCoordinator {
   /// For the DC's report: one sentence for each operation that follows a failed one.
   std::vector<std::string> retries_in_progress() const;
   /// An operation failed. `tried`: it reached a device. May pause further attempts.
-  void failed(const std::string& target, bool tried);
+  void failed(const fencing::PastFencing& result, bool tried);
   void end_pauses() { pauses_.clear(); }
 
   void check(Invariants& invariants) const;
@@ -69,10 +69,13 @@ class FencingCoordinator {
   /// The DC does not fence the target until the time is over or the circumstances have changed.
   struct Pause {
     std::string circumstances;
-    std::optional<TimePoint> until;  ///< none: no device can fence it, so time does not help
+    TimePoint until;
+    /// The action for which no device was usable. The pause then also lasts until one is.
+    std::string unserved_action = {};
   };
 
   std::string circumstances() const;
+  bool has_ended(const std::string& target, const Pause& pause) const;
   bool coordinates(const std::string& target) const;
   bool may_run_on_target(const fencing::Fencing& fencing) const;
   Result<fencing::FencingConfig> config_for(const fencing::Fencing& fencing) const;

@@ -111,7 +111,7 @@ void FencingHandler::apply(std::uint32_t from, WallTime sent, const FenceEnded& 
   if (!result.succeeded && !needless &&
       (cib::lists_node(node_.cib(), result.target) || node_.remotes().is_remote(result.target)) &&
       (tried || parts_.dc.awaits(id))) {
-    parts_.fencer.failed(result.target, tried);
+    parts_.fencer.failed(result, tried);
   }
   const bool wanted = parts_.dc.awaits(id);
   parts_.dc.finish(id, result.succeeded);
