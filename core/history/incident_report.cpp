@@ -43,6 +43,10 @@ std::string cause_of(const Incident& incident) {
   if (cause.is_hidden) {
     return "the ACLs hide the cause";
   }
+  if (cause.kind == Kind::end) {
+    return "resources went down while no reachable node was recording, as in a power loss of all "
+           "nodes";
+  }
   return cause.kind == Kind::service ? cause.subject + " was not running" : fact_text(cause);
 }
 

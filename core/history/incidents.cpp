@@ -93,6 +93,7 @@ class TimelineBuilder {
       set_open(result_.gaps, false, fact.at);
     } else if (fact.kind == Kind::end) {
       set_open(result_.gaps, true, fact.at);
+      note_interruption(fact);
       close_all(fact.at);
       settle(fact.at);
       for (const auto& [name, incident] : held_) {
@@ -285,10 +286,46 @@ class TimelineBuilder {
     }
   }
 
+  /// An orderly shutdown stops the services before the record ends.
+  void note_interruption(const Fact& end) {
+    if (interrupted_.empty()) {
+      interruption_ = &end;
+      blackout_.reset();
+    }
+    for (const auto& [name, service] : result_.services) {
+      if (condition_of(service) == Condition::up) {
+        interrupted_.insert(name);
+      }
+    }
+  }
+
+  /// A service that was up before a gap, and is down or is started after it, has failed in the gap.
+  void resolve_interruption(const Fact& fact, ServiceTimeline& service) {
+    const bool was_down = is_down(fact) || (fact.kind == Kind::done &&
+                                            (fact.task == "start" || fact.task == "promote"));
+    if (fact.state == State::unknown || interrupted_.erase(fact.subject) == 0 || !was_down) {
+      return;
+    }
+    if (!blackout_) {
+      blackout_ = open(*interruption_, false);
+      result_.incidents[*blackout_].has_gaps = true;
+      raise(*blackout_, Severity::critical);
+    }
+    if (condition_of(service) == Condition::unknown) {  // It was waiting for its probes.
+      service.phases.back().condition = Condition::unplanned;
+      service.phases.back().incident = blackout_;
+    }
+    enter(service, Condition::unplanned, blackout_, fact.at);
+    result_.incidents[*blackout_].services[fact.subject].last = &fact;
+    held_[fact.subject] = *blackout_;
+    ++down_[*blackout_];
+  }
+
   void on_service(const Fact& fact) {
     ServiceTimeline& service = result_.services[fact.subject];
     service.top = fact.top;
     service.is_hidden = fact.is_hidden;
+    resolve_interruption(fact, service);
     const Condition before = condition_of(service);
     const IncidentIndex incident = incident_of(fact, before);
     const Condition after = condition_after(fact, before, incident);
@@ -381,6 +418,11 @@ class TimelineBuilder {
   IncidentsByName failed_nodes_;
   IncidentsByName unfenced_;
   WallTime settled_;
+  // Of the last gap:
+  const Fact* interruption_ = nullptr;
+  std::set<std::string>
+      interrupted_;  ///< the services that were up before it, and are still unknown
+  IncidentIndex blackout_;
   // Since the cluster was idle:
   const Fact* trigger_ = nullptr;
   IncidentIndex triggered_;

@@ -141,6 +141,7 @@ def test_losses_of_nodes(lab, admin):
     admin.chapter("The other node returns too")
     lab.bmcs.boot("node2")
     await_health(lab, admin)
+    admin.type("node1", "mainstay events --incidents --severity critical", expect=("power loss of all nodes", r"Downtime: .*VIP.*at least"))
 
     admin.chapter("The fenced node boots during a partition, and does not fence back")
     call("ip", "-n", lab.network.switch, "link", "set", "node1-eth0", "down")

@@ -205,6 +205,22 @@ TEST_F(Incidents, ReportDroppedLinesAndSilenceAsUnknown) {
   EXPECT_EQ(row("Mail")["up_ms"], 10'000);
 }
 
+TEST_F(Incidents, ReportAPowerLossOfAllNodesAsCritical) {
+  members.clear();
+  cib = cib_with({"Mail"});
+  join(50, "b");
+  starts(53, "VIP");
+  starts(54, "Web");
+  const Json found = incidents();
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_THAT(found[0]["cause"].get<std::string>(), HasSubstr("power loss of all nodes"));
+  EXPECT_EQ(found[0]["severity"], "critical");
+  EXPECT_EQ(found[0]["resources"], (Strings{"App", "VIP", "Web"}));
+  EXPECT_EQ(found[0]["complete"], false);
+  EXPECT_EQ(row("Web")["unplanned_ms"], 4000);
+  EXPECT_EQ(row("Mail")["unplanned_ms"], 0);
+}
+
 TEST_F(Incidents, TakeTheStateAtTheStartFromACheckpoint) {
   fails(10, "Web");
   cib = cib_with({"VIP"});
