@@ -17,6 +17,7 @@ namespace mainstay::ocf {
 namespace {
 
 constexpr std::string_view kReasonPrefix = "ocf-exit-reason:";
+constexpr std::string_view kDetailPrefix = "mainstay-detail:";
 constexpr std::size_t kMaxReason = 1024;
 
 ProcessRequest process_of(const agent::AgentCall& call, const Installation& installation) {
@@ -27,14 +28,19 @@ ProcessRequest process_of(const agent::AgentCall& call, const Installation& inst
   return process;
 }
 
-/// Sorts the lines of stderr: the last exit reason is kept, the rest is logged, a bounded number.
+/// Sorts the lines of stderr: the last exit reason is kept, and details are passed on. A limited
+/// number of the other lines is logged.
 class ErrorLines {
  public:
-  explicit ErrorLines(const agent::LogSink& log) : log_(log) {}
+  ErrorLines(const agent::AgentCall& call, const agent::LogSink& log) : call_(call), log_(log) {}
 
   void take(std::string_view line) {
     if (line.starts_with(kReasonPrefix)) {
       reason_ = line.substr(kReasonPrefix.size(), kMaxReason);
+    } else if (const std::size_t equals = line.find('='); line.starts_with(kDetailPrefix) &&
+                                                          equals != std::string_view::npos &&
+                                                          call_.on_detail) {
+      call_.on_detail(line.substr(0, equals).substr(kDetailPrefix.size()), line.substr(equals + 1));
     } else if (log_ && ++logged_ <= kMaxLoggedLines) {
       log_(agent::LogSeverity::info, std::string(line));
     } else if (log_ && logged_ == kMaxLoggedLines + 1) {
@@ -45,6 +51,7 @@ class ErrorLines {
   const std::string& reason() const { return reason_; }
 
  private:
+  const agent::AgentCall& call_;
   const agent::LogSink& log_;
   std::string reason_;
   int logged_ = 0;
@@ -124,7 +131,7 @@ ShellOutcome run_shell_action(const agent::AgentCall& call, const Installation& 
     return {false, agent::ActionResult::not_installed("agent ocf:" + call.provider + ":" +
                                                       call.type + " is not installed")};
   }
-  ErrorLines lines(log);
+  ErrorLines lines(call, log);
   ProcessRequest process = process_of(call, installation);
   process.on_group = on_group;
   process.on_error_line = [&](std::string_view line) { lines.take(line); };

@@ -37,6 +37,13 @@ void forward_progress(void* host, const char* text) {
   }
 }
 
+void forward_detail(void* host, const char* name, const char* value) {
+  const AgentCall& call = static_cast<const Sinks*>(host)->call;
+  if (call.on_detail && name != nullptr && value != nullptr) {
+    call.on_detail(name, value);
+  }
+}
+
 std::int32_t is_cancelled(void* host) {
   const AgentCall& call = static_cast<const Sinks*>(host)->call;
   return call.is_cancelled && call.is_cancelled() ? 1 : 0;
@@ -117,6 +124,7 @@ class Input {
     input_.host = &sinks_;
     input_.log = &forward_log;
     input_.progress = &forward_progress;
+    input_.set_detail = &forward_detail;
     input_.is_cancelled = &is_cancelled;
     input_.script = call.script ? call.script->c_str() : nullptr;
     input_.set_attribute = attributes != nullptr && *attributes ? &forward_attribute : nullptr;

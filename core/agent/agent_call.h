@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "core/agent/mainstay_agent.h"
 
@@ -35,6 +36,7 @@ struct AgentCall {
   std::string state_directory = "/run/resource-agents";
   bool last = false;  ///< the process ends when this action does
   std::function<void(const std::string&)> on_progress = {};
+  std::function<void(std::string_view name, std::string_view value)> on_detail = {};
   std::function<bool()> is_cancelled = {};
   std::shared_ptr<const std::string> script = {};  ///< see abi::ActionInput
 

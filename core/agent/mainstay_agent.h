@@ -166,6 +166,25 @@ class ActionContext {
       input_.progress(input_.host, text.c_str());
     }
   }
+
+  /// Reports a named value of this instance, such as "lag_seconds". `status` shows it, and a number
+  /// becomes a metric. A name has up to 32 of the characters a-z, 0-9 and '_'. At most 8 values
+  /// count. The details of an action replace all earlier ones when it ends. A recurring monitor or
+  /// a change of the state without any detail withdraws them. Any thread may call this.
+  void set_detail(const std::string& name, const std::string& value) const {
+    if (input_.size > offsetof(abi::ActionInput, set_detail) && input_.set_detail != nullptr) {
+      input_.set_detail(input_.host, name.c_str(), value.c_str());
+    }
+  }
+  /// The detail that describes the instance in one line.
+  void set_summary(const std::string& text) const { set_detail(kDetailSummary, text); }
+  /// False means that a promotion of this unpromoted instance could lose data. Its service is then
+  /// degraded, and planned operations refuse to promote it. Only promotion scores affect a
+  /// failover.
+  void set_fit_for_promotion(bool is_fit) const {
+    set_detail(kDetailFitness, is_fit ? "true" : "false");
+  }
+
   /// True if a recurring monitor was cancelled, for example because a stop is waiting for it. Its
   /// result is discarded, so it should return at once. No other action is ever cancelled.
   bool is_cancelled() const {

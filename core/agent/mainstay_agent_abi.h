@@ -40,6 +40,13 @@ enum class FailureKind : std::int32_t {
 /// The meta attribute that makes a validate-all a node check.
 inline constexpr const char* kNodeCheck = "mainstay-node-check";
 
+/// The reserved names among the details of an instance. The fitness is "true" or "false".
+inline constexpr const char* kDetailSummary = "summary";
+inline constexpr const char* kDetailFitness = "fit_for_promotion";
+
+/// The meta attribute of a monitor that a partial plugin must leave to the script.
+inline constexpr const char* kUntestedScript = "mainstay-untested-script";
+
 enum class ParameterType : std::int32_t { string = 0, integer = 1, boolean = 2, time = 3 };
 
 enum class LogSeverity : std::int32_t { error = 3, warning = 4, notice = 5, info = 6, debug = 7 };
@@ -116,6 +123,8 @@ struct ActionInput {
   /// The code of the installed script of the same name and of its libraries, without comments and
   /// indentation. Null if no such script is installed.
   const char* script;
+  /// Reports one detail of this instance. See ActionContext::set_detail().
+  void (*set_detail)(void* host, const char* name, const char* value);
 };
 
 /// Memory of the host's; the plugin writes a NUL-terminated reason of at most the capacity.

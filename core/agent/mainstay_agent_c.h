@@ -128,6 +128,9 @@ struct mainstay_action_input {
   /// The code of the installed script of the same name and of its libraries, without comments and
   /// indentation. NULL if no such script is installed.
   const char* script;
+  /// Reports one detail of this instance: "summary", "fit_for_promotion" ("true" or "false"), or a
+  /// value with a name of your own. Each monitor must report all its details again.
+  void (*set_detail)(void* host, const char* name, const char* value);
 };
 
 /// The plugin sets the exit code, and may write a NUL-terminated reason of one line.

@@ -13,9 +13,9 @@
 
 namespace mainstay::agent {
 
-/// Override watch(), observe() or both. The Description must list the script's parameters that the
-/// plugin takes into account or that cannot affect a monitor. The script alone serves a resource
-/// that has any other parameter.
+/// Override any of watch(), observe() and report_details(). The Description must list the script's
+/// parameters that the plugin takes into account or that cannot affect a monitor. The script alone
+/// serves a resource that has any other parameter.
 class PartialAgent : public ResourceAgent {
  public:
   using IsPartial = void;
@@ -28,8 +28,13 @@ class PartialAgent : public ResourceAgent {
   /// has reported a change since. Exceptions, crashes and timeouts count as nothing.
   virtual std::optional<std::string> observe(const ActionContext&) { return std::nullopt; }
 
+  /// Called before observe(), within the same timeout, and also if the installed script is not a
+  /// tested one. Calls ActionContext::set_detail() and its relatives.
+  virtual void report_details(const ActionContext&) {}
+
   ActionResult monitor(const ActionContext& context) final {
-    const auto state = observe(context);
+    report_details(context);
+    const auto state = context.meta(kUntestedScript) ? std::nullopt : observe(context);
     // A reason is one short line, so the text is sent as a hash.
     return state ? ActionResult{OcfExitCode::success,
                                 std::to_string(std::hash<std::string>{}(*state))}

@@ -85,8 +85,9 @@ Serving recorded_state(const pugi::xml_node& history, bool is_promotable) {
 
 class ServingQuery {
  public:
-  ServingQuery(const Document& document, const RunningActions& running)
-      : tree_(TreeAccess::of(document)), running_(running) {}
+  ServingQuery(const Document& document, const RunningActions& running,
+               const BrokenReplicas& broken)
+      : tree_(TreeAccess::of(document)), running_(running), broken_(broken) {}
 
   Serving of(const pugi::xml_node& resource, const std::string& node) const {
     const std::string_view tag = resource.name();
@@ -110,7 +111,9 @@ class ServingQuery {
     if (const auto action = running_.find({node, name}); action != running_.end()) {
       return action->second == model::Task::promote ? Serving::started : Serving::stopped;
     }
-    return recorded_state(find_history(tree_, node, name), is_promotable);
+    const Serving state = recorded_state(find_history(tree_, node, name), is_promotable);
+    return state == Serving::unpromoted && broken_.contains({node, name}) ? Serving::stopped
+                                                                          : state;
   }
 
   /// The names in the node's history that consist of `prefix` and a number.
@@ -159,15 +162,17 @@ class ServingQuery {
 
   const Document::Tree& tree_;
   const RunningActions& running_;
+  const BrokenReplicas& broken_;
 };
 
 }  // namespace
 
 std::optional<Serving> serving_on(const Document& document, const std::string& node,
-                                  const std::string& id, const RunningActions& running) {
+                                  const std::string& id, const RunningActions& running,
+                                  const BrokenReplicas& broken) {
   const pugi::xml_node resource =
       find_resource(document.root().child("configuration").child("resources"), id);
-  return resource ? std::optional(ServingQuery(document, running).of(resource, node))
+  return resource ? std::optional(ServingQuery(document, running, broken).of(resource, node))
                   : std::nullopt;
 }
 

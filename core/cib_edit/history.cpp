@@ -9,6 +9,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/base/number.h"
 #include "core/cib/duration.h"
 #include "core/cib/evidence.h"
@@ -272,6 +273,28 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
     change.messages.push_back(formatted("Cleaned up all {}resources on {}",
                                         change.warnings.empty() ? "" : "other ",
                                         node.empty() ? "all nodes" : node));
+  }
+  return change;
+}
+
+cib::Change forget_monitors(const cib::Document& cib, const std::string& node,
+                            const std::string& resource) {
+  const pugi::xml_node history =
+      cib.root()
+          .child("status")
+          .find_child_by_attribute("node_state", "uname", node.c_str())
+          .child("lrm")
+          .child("lrm_resources")
+          .find_child_by_attribute("lrm_resource", "id", resource.c_str());
+  cib::Change change;
+  for (const pugi::xml_node op : history.children("lrm_rsc_op")) {
+    const std::string id = op.attribute("id").value();
+    if (id.starts_with(resource + "_monitor_") && op.attribute("interval").as_llong() > 0 &&
+        op.attribute("op-status").as_int() == model::kOpDone &&
+        op.attribute("rc-code").as_int() == model::kOcfOk && quotable(node) && quotable(id)) {
+      remove_all(change,
+                 formatted("/cib/status/node_state[@uname='{}']//lrm_rsc_op[@id='{}']", node, id));
+    }
   }
   return change;
 }

@@ -34,4 +34,9 @@ enum class Forget {
 Result<CibChange> forget_history(const cib::Document& cib, const Failures& which, Forget what,
                                  bool strict = false);
 
+/// Erases the successful results of the recurring monitors of one instance. The cluster then starts
+/// those monitors again, and their first run is immediate. Empty if there is no such result.
+cib::Change forget_monitors(const cib::Document& cib, const std::string& node,
+                            const std::string& resource);
+
 }  // namespace mainstay::cib_edit

@@ -9,6 +9,7 @@
 #include "core/client/planned.h"
 #include "core/client/remote_session.h"
 #include "core/forecast/places.h"
+#include "core/forecast/replicas.h"
 #include "core/report/plan/change_plan.h"
 
 namespace mainstay::cli {
@@ -34,6 +35,11 @@ int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuil
   };
   auto [end, change] = apply_as_agreed(invocation, read, [&](const Snapshot& at) {
     auto built = build(at);
+    if (const auto broken =
+            built ? forecast::promoted_by(built->edits, at) : forecast::BrokenReplicas();
+        !broken.empty()) {
+      built->warnings.push_back(forecast::promotion_risk_text(broken));
+    }
     if (built && is_only_planned(invocation)) {
       add_slow_warnings(*built);
     }

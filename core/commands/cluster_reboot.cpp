@@ -218,8 +218,9 @@ constexpr auto kClusterRebootCommands = command_table({
     {"rolling-reboot",
      "Drain, reboot and restore the nodes, one at a time\n"
      "Without NODE, the command reboots all nodes. The local node is last, and another node "
-     "finishes the work. The command refuses a step that would lose quorum or stop a resource; "
-     "--force accepts stopped resources. A node that was in standby stays in standby.",
+     "finishes the work. The command refuses a step that would lose quorum, stop a resource or "
+     "promote a broken replica; "
+     "--force accepts the latter two. A node that was in standby stays in standby.",
      "[NODE]…",
      "mainstay cluster rolling-reboot\n"
      "mainstay cluster rolling-reboot node2 node3 --yes\n"

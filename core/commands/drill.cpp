@@ -47,7 +47,7 @@ Result<DrillReport> planned_drills(const Invocation& invocation, Duration timeou
     const Status settled = ClusterWatch(invocation, timeout).until_idle();
     at = settled ? invocation.cib().load() : settled.error();
   }
-  auto plans = at ? plan_drills(*at, targets) : at.error();
+  auto plans = at ? plan_drills(*at, targets, invocation.force) : at.error();
   if (!plans) {
     return plans.error();
   }
@@ -196,7 +196,8 @@ Command drill_command() {
               "Cause failures on purpose and measure the downtime\n"
               "A drill fails a resource, drains a node or fences a node, and then restores the "
               "previous state. The command shows the plan and prompts first. It refuses if the "
-              "cluster is degraded or the plan shows no recovery. Without arguments, it fails one "
+              "cluster is degraded or the plan shows no recovery. It promotes a broken replica "
+              "only with --force, and then fails. Without arguments, it fails one "
               "resource of each agent, drains each node that runs a resource, and fences each node "
               "except the local one.\n"
               "'drill restore' undoes a drill whose process was killed.",

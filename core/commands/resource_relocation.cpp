@@ -22,6 +22,7 @@
 #include "core/forecast/places.h"
 #include "core/forecast/side_effects.h"
 #include "core/procedures/observation.h"
+#include "core/procedures/replica_check.h"
 #include "core/report/plan/what_if.h"
 #include "core/scheduler/read/reader.h"
 
@@ -89,40 +90,69 @@ Status await_instances(const Invocation& invocation, const Snapshot& before, con
           kPromotionGrace);
 }
 
-Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
+Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at, bool is_foreseen) {
   const Strings& args = invocation.args;
   if (args.empty() || args.size() > 2) {
     return fail(Errc::invalid_input, "must specify a resource to move, and optionally a node");
   }
   auto move = forecast::plan_move(
       at.cib, at.now, {args[0], args.size() == 2 ? args[1] : "", invocation.has("promoted")});
-  const Status foreseen = move && !invocation.force
+  const Status foreseen = move && is_foreseen
                               ? forecast::foresee(at.cib, at.now, *move, invocation.has("strict"))
                               : Done{};
   return foreseen ? move : foreseen.error();
 }
 
-int move_resource(const Invocation& invocation) {
+/// Errors: without --force, the move would promote a broken replica.
+Result<CibChange> safe_constraint(const Invocation& invocation, const Snapshot& at,
+                                  const Move& move) {
+  auto change = forecast::constraint_for(at.cib, move);
+  const auto broken =
+      change ? forecast::promoted_by(change->edits, at) : forecast::BrokenReplicas();
+  if (!broken.empty() && !invocation.force) {
+    return fail(Errc::conflict, formatted("Unable to move resource '{}' (nothing was changed): {}",
+                                          move.resource, forecast::promotion_refusal_text(broken)));
+  }
+  if (!broken.empty()) {
+    change->warnings.push_back(forecast::promotion_risk_text(broken));
+  }
+  return change;
+}
+
+/// The state from which a move is planned.
+Result<Snapshot> load_with_checked_replicas(const Invocation& invocation, Duration limit) {
+  ClusterWatch watch(invocation, limit);
+  const Status checked =
+      is_only_planned(invocation) || invocation.force ? Done{} : check_replicas(invocation, watch);
+  return checked ? invocation.cib().load() : checked.error();
+}
+
+/// `is_foreseen`: the move is refused if the resource would not arrive or would not stay.
+int run_move(const Invocation& invocation, bool is_foreseen) {
   const CibAccess access = invocation.cib();
   if (access.is_file()) {
     return print_error(
         fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
   }
-  const auto snapshot = access.load();
+  const Duration limit = wait_timeout(invocation).value_or(kRelocationTimeout);
+  auto snapshot = access.load();
+  if (snapshot && has_details(*snapshot)) {
+    snapshot = load_with_checked_replicas(invocation, limit);
+  }
   if (!snapshot) {
     return print_error(snapshot.error());
   }
   const HeldSignals signals;
-  const Duration limit = wait_timeout(invocation).value_or(kRelocationTimeout);
   const RunningProcedure running(invocation, cib_edit::procedure::kMove);
   Result<Move> move = Error{};
   const AgreedChange constrained = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
-    move = wanted_move(invocation, at);
-    return move ? forecast::constraint_for(at.cib, *move) : move.error();
+    move = wanted_move(invocation, at, is_foreseen);
+    return move ? safe_constraint(invocation, at, *move) : move.error();
   });
   if (constrained.exit_code) {
     return *constrained.exit_code;
   }
+  std::ranges::for_each(constrained.change.warnings, print_warning);
   const std::string name = "resource '" + move->resource + "'";
   print_notice("Location constraint to move " + name + " has been created");
   const auto arrived = await_arrival(access, *move, limit, signals.fd(), "Unable to move " + name);
@@ -147,6 +177,10 @@ int move_resource(const Invocation& invocation) {
   const Status complete =
       move->promoted ? await_instances(invocation, *snapshot, move->resource, limit) : Done{};
   return complete ? kDone : print_error(complete.error());
+}
+
+int move_resource(const Invocation& invocation) {
+  return run_move(invocation, !invocation.force);
 }
 
 /// The targets of `relocate`, for all resources or the named ones.
@@ -192,9 +226,8 @@ int relocate(const Invocation& invocation) {
   for (const auto& [resource, node] : *places) {
     Invocation move = invocation;
     move.args = {resource, node};
-    move.force = true;  // some stay only once the others have followed
     move.options.erase("once");
-    result = std::max(result, move_resource(move));
+    result = std::max(result, run_move(move, false));  // Some stay only after the others.
   }
   if (result == kDone) {
     record_once(invocation);
@@ -263,6 +296,19 @@ Status await_change(const CibAccess& access, const Pause& pause, bool runs, Dura
                                               pause.id, forecast::whereabouts_text(*active)));
 }
 
+/// The agents choose a new primary after a restart, which no simulation can predict.
+void warn_of_broken_replicas(CibChange& change, const Snapshot& at, const std::string& id) {
+  const auto state =
+      has_details(at) ? scheduler::read_cluster_state(at.cib.root(), at.now) : Error{};
+  auto broken = state ? forecast::broken_replicas(*state, at.cluster->private_attributes)
+                      : forecast::BrokenReplicas();
+  std::erase_if(broken, [&id](const auto& replica) { return replica.clone != id; });
+  if (!broken.empty()) {
+    change.warnings.push_back("the restart may promote " + forecast::replicas_text(broken) +
+                              ", which can lose acknowledged writes");
+  }
+}
+
 int restart_resource(const Invocation& invocation) {
   const CibAccess access = invocation.cib();
   if (invocation.args.empty() || invocation.args.size() > 2 || access.is_file()) {
@@ -283,6 +329,9 @@ int restart_resource(const Invocation& invocation) {
   const AgreedChange paused = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
     pause = pause_for(at, invocation.args);
     auto change = pause ? pause->begin(at.cib, running.mark_in(at.cib)) : pause.error();
+    if (change && pause->node.empty()) {
+      warn_of_broken_replicas(*change, at, pause->id);
+    }
     if (change && is_only_planned(invocation)) {
       change->warnings.push_back("the plan shows the first half of the restart. Resource '" +
                                  pause->id +
@@ -293,6 +342,7 @@ int restart_resource(const Invocation& invocation) {
   if (paused.exit_code) {
     return *paused.exit_code;
   }
+  std::ranges::for_each(paused.change.warnings, print_warning);
   const Status stopped = await_change(access, *pause, false, limit, signals.fd());
   const auto freed = access.change([&](const Snapshot& at) { return pause->end(at.cib); });
   if (!freed) {
@@ -455,8 +505,9 @@ constexpr auto kResourceRelocationCommands = command_table({
      .text = "Move a resource to another node without leaving a constraint\n"
              "The command creates a temporary location constraint, waits for the move and removes "
              "the constraint. Without NODE, the cluster chooses the node. The move is refused if a "
-             "simulation shows that the resource would not move or would move back; --force skips "
-             "this check.",
+             "simulation shows that the resource would not move or would move back, or that it "
+             "would promote a broken replica; --force skips "
+             "these checks.",
      .args = "ID [NODE]",
      .example = "mainstay resource move Web node2\n"
                 "mainstay resource move db-clone node2 --promoted",

@@ -9,6 +9,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/own_program.h"
+#include "core/base/printable.h"
 #include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
@@ -22,6 +23,7 @@
 #include "core/hosts/gates.h"
 #include "core/hosts/recorded_procedure.h"
 #include "core/hosts/unit_state.h"
+#include "core/ipc/start_failure.h"
 #include "core/report/status/mon_view.h"
 #include "core/report/status/procedure_advice.h"
 #include "core/report/status/status_view.h"
@@ -104,6 +106,11 @@ Result<report::StatusView> current_view(const Invocation& invocation) {
   const auto unfinished = invocation.cib().is_file() ? std::nullopt : unfinished_procedure_here();
   if (!snapshot) {
     Error error = snapshot.error();
+    constexpr std::size_t kMaxReason = 4096;
+    if (const auto reason = read_file(ipc::start_failure_path(invocation.socket), kMaxReason);
+        reason && !invocation.cib().is_file()) {
+      error.context += ". The last start of mainstayd failed: " + printable(*reason);
+    }
     if (unfinished) {
       error.context += ". " + report::unfinished_advice(*unfinished).sentence();
     }

@@ -41,6 +41,7 @@ struct LocalActivity {
   bool is_cut_off = false;  ///< corosync is gone, or delivers no messages
   bool has_quorum = false;
   cib::RunningActions running = {};
+  cib::BrokenReplicas broken = {};
 };
 
 class Controller {

@@ -11,6 +11,7 @@
 #include "core/cib/unfencing.h"
 #include "core/controller/controller_state.h"
 #include "core/controller/remote/remote_policy.h"
+#include "core/model/agent_details.h"
 
 namespace mainstay::controller {
 namespace {
@@ -89,6 +90,14 @@ LocalActivity Controller::State::local_activity() const {
   for (const auto& [key, action] : node_.in_flight()) {
     if (changes_state(action.task)) {
       local.running[{action.node, action.resource}] = action.task;
+    }
+  }
+  const model::PrivateAttributes& reports = node_.attributes().private_values();
+  for (const auto& [node, attributes] : reports) {
+    for (const auto& [resource, details] : model::details_on(reports, node)) {
+      if (details.is_fit == false) {
+        local.broken.emplace(node, resource);
+      }
     }
   }
   return local;

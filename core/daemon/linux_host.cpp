@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/daemon/linux_host.h"
 
+#include <unistd.h>
+
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/write_file.h"
+#include "core/ipc/start_failure.h"
 #include "core/os/linux/host_cgroup.h"
 
 namespace mainstay::daemon {
@@ -66,7 +70,15 @@ Status LinuxHost::start(node::Role& role, std::function<void()> on_hangup) {
   on_hangup_ = std::move(on_hangup);
   await_signal();
   const Status listening = socket_.listen(socket_path_);
-  return listening ? node_.start(role) : listening;
+  Status started = listening ? node_.start(role) : listening;
+  // The journal also has the reason, so an error with this file changes nothing.
+  const std::string record = ipc::start_failure_path(socket_path_);
+  if (started) {
+    ::unlink(record.c_str());
+  } else {
+    static_cast<void>(write_file(record, started.error().context, 0644));
+  }
+  return started;
 }
 
 int LinuxHost::run() {

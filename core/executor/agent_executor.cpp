@@ -19,6 +19,7 @@
 #include "core/executor/installed_agents.h"
 #include "core/executor/offenders.h"
 #include "core/executor/report_publisher.h"
+#include "core/executor/reported_details.h"
 #include "core/executor/started.h"
 #include "core/model/operation_codes.h"
 
@@ -148,6 +149,7 @@ class AgentExecutor::Engine {
   }
 
   const Catalog& catalog() const { return catalog_; }
+  bool omits_details() const { return details_.is_over_limit(); }
 
   int host_pid(const std::string& file) const {
     const auto found = slots_.find(file);
@@ -445,6 +447,12 @@ class AgentExecutor::Engine {
       reports_.set({Report::output, model::output_subject(job.request.resource, job.request.action),
                     std::move(job.output)});
     }
+    if (auto update = verdict.status == model::OperationStatus::cancelled
+                          ? std::nullopt
+                          : details_.after(job.request, job.details)) {
+      // It precedes the result, so an idle cluster has the details of all its actions.
+      system_.loop.post(while_alive_([this, update = std::move(*update)] { publish(update); }));
+    }
   }
 
   /// Records which agent hosts may send hints for the resource.
@@ -589,6 +597,7 @@ class AgentExecutor::Engine {
   std::map<std::string, std::unordered_set<std::string>> watched_;  // resources, by Job::slot
   Confirmations confirmations_;
   ReportPublisher reports_{system_.loop, [this](const auto& update) { publish(update); }};
+  ReportedDetails details_;
   Backlog backlog_{system_.loop, jobs_, [this](const auto& update) { publish(update); }};
   ChangeListener on_change_;
   AttributeListener on_attribute_;
@@ -651,6 +660,12 @@ std::vector<std::string> AgentExecutor::notices() const {
                     "use until mainstayd restarts. Install a working build",
                     bad.file, bad.reason));
     }
+  }
+  if (engine_->omits_details()) {
+    notices.push_back(
+        formatted("more than {} instances on this node report details. The details of the others "
+                  "are ignored, so a broken replica among them is not reported",
+                  ReportedDetails::kMaxInstances));
   }
   return notices;
 }

@@ -121,7 +121,7 @@ void fields(Codec& codec, ReportFrame& frame) {
   wide(codec, frame.kind);
   codec.list(frame.lines, [&](std::string& line) { short_text(codec, line); });
   codec.require(
-      frame.kind >= Kind{} && frame.kind <= Kind::output && frame.lines.size() <= kMaxReportLines,
+      frame.kind >= Kind{} && frame.kind <= Kind::details && frame.lines.size() <= kMaxReportLines,
       "invalid report");
 }
 

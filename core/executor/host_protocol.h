@@ -34,7 +34,8 @@ inline constexpr std::size_t kMaxReportLines = 10;
 /// Changes with every change of a frame. The daemon says which it speaks (--protocol), and the host
 /// keeps to it; the first release says nothing.
 /// 6: EndedFrame has kinds. 7: CancelFrame and ReportFrame. 8: Ending::outage and impaired.
-inline constexpr std::uint64_t kProtocol = 8;
+/// 9: reports of details.
+inline constexpr std::uint64_t kProtocol = 9;
 inline constexpr std::uint64_t kFirstProtocol = 5;
 
 /// Run an action. `id` is the connection's; it comes back in every answer about it.

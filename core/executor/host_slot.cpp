@@ -279,6 +279,8 @@ void HostSlot::on_report(const ReportFrame& frame) {
     listener_.build(frame.lines);
   } else if (found != running_.end() && frame.kind == model::AgentReport::Kind::progress) {
     listener_.progress(*found->second, frame.lines);
+  } else if (found != running_.end() && frame.kind == model::AgentReport::Kind::details) {
+    found->second->details = frame.lines;
   } else if (found != running_.end()) {
     found->second->output = frame.lines;
   }

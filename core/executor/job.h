@@ -36,10 +36,11 @@ struct Job {
   std::optional<Duration> script_timeout;
   std::optional<std::string> assistant;  ///< the slot of the partial plugin that has answered
   bool assistant_watches = false;
-  std::vector<std::string> output;  ///< the agent's last error lines
-  bool interrupted = false;         ///< it was cancelled while it ran, so its result is discarded
-  bool is_turn = false;             ///< see AgentExecutor::take_turn()
-  bool abandoned = false;           ///< see Executor::abandon()
+  std::vector<std::string> output;   ///< the agent's last error lines
+  std::vector<std::string> details;  ///< see model::AgentDetails
+  bool interrupted = false;          ///< it was cancelled while it ran, so its result is discarded
+  bool is_turn = false;              ///< see AgentExecutor::take_turn()
+  bool abandoned = false;            ///< see Executor::abandon()
   bool routed = false;
   bool timed_out = false;
   bool aborted = false;  ///< it must not act any more, so it is not tried again

@@ -293,6 +293,23 @@ const Device* watchdog_in(const FencingConfig& config) {
   return found == config.devices.end() ? nullptr : &*found;
 }
 
+std::vector<std::string> nodes_without_watchdog(const cib::Document& document,
+                                                const ClusterState& state) {
+  std::vector<std::string> names;
+  if (!state.options.fencing_enabled || state.options.maintenance_mode ||
+      cib::cluster_duration(document, "fencing-watchdog-timeout") <= Duration{0}) {
+    return names;
+  }
+  for (const model::NodeState& node : state.nodes) {
+    if (node.type == model::NodeType::member && node.online && !node.pending && !node.maintenance &&
+        !node.shutdown && watchdog_covers(state, node.name) &&
+        !watchdog_of(document, state, node.name, Places::all)) {
+      names.push_back(node.name);
+    }
+  }
+  return names;
+}
+
 std::string listed_name(const cib::Document& document, const std::string& name) {
   if (!cib::lists_node(document, name)) {
     for (const pugi::xml_node& node : document.root().child("configuration").child("nodes")) {

@@ -45,6 +45,11 @@ void add_target_as_executor(FencingConfig& config, const std::string& target);
 /// The built-in watchdog device, or null if the target's watchdog cannot be relied on.
 const Device* watchdog_in(const FencingConfig& config);
 
+/// The online cluster nodes that stonith-watchdog-timeout is meant to cover, but that have no
+/// usable watchdog. A node in maintenance mode is not listed, because it may withdraw its watchdog.
+std::vector<std::string> nodes_without_watchdog(const cib::Document& document,
+                                                const model::ClusterState& state);
+
 /// The node's name as the configuration spells it, or `name` if that is no node. Devices match
 /// names in any case, so the cluster must recognize its nodes in any case.
 std::string listed_name(const cib::Document& document, const std::string& name);

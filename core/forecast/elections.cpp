@@ -33,6 +33,18 @@ const model::Resource* winner_in(const model::ClusterState& state, const model::
 
 }  // namespace
 
+bool awaits_all_instances(const model::ClusterState& state, const model::Resource& instance,
+                          const model::PrivateAttributes& attributes) {
+  if (!elects_on_demand(instance) || instance.running_on.empty() ||
+      winner_in(state, state.resource(instance.parent)) == nullptr) {
+    return false;
+  }
+  const auto own =
+      attributes.find(state.nodes[static_cast<std::size_t>(instance.running_on.front())].name);
+  return own != attributes.end() &&
+         own->second.contains(instance.base + "-waiting-for-first-master");
+}
+
 bool assume_elections(pugi::xml_node cib, const model::ClusterState& state) {
   bool is_changed = false;
   for (const model::Resource& clone : state.resources) {

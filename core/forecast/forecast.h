@@ -6,6 +6,7 @@
 
 #include "core/cib/document.h"
 #include "core/forecast/assumptions.h"
+#include "core/forecast/replicas.h"
 #include "core/forecast/services.h"
 #include "core/model/cluster_status.h"
 #include "core/model/transition_graph.h"
@@ -45,6 +46,7 @@ struct Situation {
   std::string local_node = {};
   std::set<std::string> needed_for_quorum = {};
   bool is_device_silent = false;  ///< see model::ClusterStatus
+  BrokenReplicas broken = {};
 
   /// False if no-quorum-policy=ignore makes quorum irrelevant.
   bool loses_quorum_without(const std::string& node) const {

@@ -287,7 +287,8 @@ Condition ServiceHealth::condition() const {
   if (is_down) {
     return Condition::down;
   }
-  return obstacle != Obstacle::none || lacks_instance() ? Condition::degraded : Condition::up;
+  return obstacle != Obstacle::none || lacks_instance() || !broken.empty() ? Condition::degraded
+                                                                           : Condition::up;
 }
 
 Health health_of(const Situation& cluster) {
@@ -295,6 +296,9 @@ Health health_of(const Situation& cluster) {
   Health health;
   for (const auto& [service, provision] : provisions) {
     health[provision.unit].is_down |= provision.working == 0;
+  }
+  for (const BrokenReplica& replica : cluster.broken) {
+    health[replica.clone].broken.push_back(replica);
   }
   if (is_small(cluster.state)) {
     Simulations(cluster, health).run();
@@ -341,6 +345,9 @@ std::map<Service, int> count_instances(const ClusterState& state) {
 
 std::string degradation_text(const ServiceHealth& service) {
   Strings parts;
+  for (const BrokenReplica& replica : service.broken) {
+    parts.push_back("has a broken replica on " + node_and_cause(replica));
+  }
   if (service.lacks_instance()) {
     parts.push_back(
         formatted("runs only {} of {} instances", service.instances, service.expected_instances));

@@ -34,6 +34,7 @@ struct ServiceHealth {
   std::string node = {};  ///< whose loss it would not survive
   int instances = 0;      ///< These two are set only if an instance is missing.
   int expected_instances = 0;
+  BrokenReplicas broken = {};
 
   bool lacks_instance() const { return instances < expected_instances; }
   Condition condition() const;
@@ -60,7 +61,7 @@ Strings services_in(const Health& health, Condition condition);
 /// The number of working instances of each service.
 std::map<Service, int> count_instances(const model::ClusterState& state);
 
-/// "runs only 1 of 2 instances", "cannot fail over: no other instance may be promoted", or both.
+/// For example, "runs only 1 of 2 instances and cannot fail over: node1 cannot be fenced".
 std::string degradation_text(const ServiceHealth& service);
 
 }  // namespace mainstay::forecast

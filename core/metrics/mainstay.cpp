@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Metrics that only mainstay has.
+#include <cmath>
+
 #include "core/base/format.h"
+#include "core/base/number.h"
+#include "core/forecast/replicas.h"
 #include "core/metrics/families.h"
 #include "core/report/status/healing_text.h"
 #include "core/report/status/health_summary.h"
@@ -57,6 +61,29 @@ std::map<std::string, bool> flapping_by_primitive(const report::StatusView& view
   return flapping;
 }
 
+void add_details(Exposition& to, const report::StatusView& view) {
+  const auto all = forecast::details_of(view.state, view.cluster.private_attributes);
+  to.begin("mainstay_instance_fit_for_promotion", "gauge",
+           "Whether the agent of a replica reports that a promotion would lose no data");
+  for (const auto& [index, node, details] : all) {
+    const model::Resource& instance = view.state.resource(index);
+    if (details.is_fit && forecast::is_replica(view.state, instance)) {
+      to.add({{"node", node}, {"resource", instance.name_in_history()}}, *details.is_fit ? 1 : 0);
+    }
+  }
+  to.begin("mainstay_instance_detail", "gauge", "A number that the agent of an instance reports");
+  for (const auto& [index, node, details] : all) {
+    for (const auto& [name, value] : details.values) {
+      if (const auto number = parse_number<double>(value); number && std::isfinite(*number)) {
+        to.add({{"name", name},
+                {"node", node},
+                {"resource", view.state.resource(index).name_in_history()}},
+               *number);
+      }
+    }
+  }
+}
+
 }  // namespace
 
 void add_mainstay(Exposition& to, const ipc::ClusterStatus& cluster,
@@ -96,8 +123,9 @@ void add_health(Exposition& to, const report::StatusView& view) {
   };
   to.begin("mainstay_resource_down", "gauge", "Whether a resource should run but does not");
   add(false);
-  to.begin("mainstay_resource_degraded", "gauge",
-           "Whether a running resource lacks an instance or cannot fail over as configured");
+  to.begin(
+      "mainstay_resource_degraded", "gauge",
+      "Whether a running resource lacks an instance, has a broken replica or cannot fail over");
   for (const auto& [id, service] : view.health) {
     to.add({{"resource", id}}, service.condition() == forecast::Condition::degraded ? 1 : 0);
   }
@@ -108,6 +136,7 @@ void add_health(Exposition& to, const report::StatusView& view) {
   }
   to.begin("mainstay_fence_device_down", "gauge", "Whether an enabled fence device is not started");
   add(true);
+  add_details(to, view);
 }
 
 void add_collectors(Exposition& to, const std::vector<Collector>& collectors) {

@@ -11,7 +11,7 @@ namespace {
 
 /// In the order of AgentReport::Kind.
 constexpr auto kPrefixes = std::to_array<std::string_view>(
-    {"#mainstay-build-", "#mainstay-progress-", "#mainstay-output-"});
+    {"#mainstay-build-", "#mainstay-progress-", "#mainstay-output-", "#mainstay-details-"});
 /// An attribute cannot contain a line break.
 constexpr std::string_view kSeparator = "\\n";
 constexpr std::string_view kOmitted = "...";
@@ -66,6 +66,10 @@ AttributeUpdate to_attribute(const AgentReport& report) {
 bool is_agent_report(std::string_view attribute) {
   return std::ranges::any_of(
       kPrefixes, [&](std::string_view prefix) { return attribute.starts_with(prefix); });
+}
+
+bool is_agent_report(std::string_view attribute, AgentReport::Kind kind) {
+  return attribute.starts_with(prefix_of(kind));
 }
 
 std::vector<AgentReport> reports_of(const PrivateAttributes& attributes, const std::string& node,

@@ -16,6 +16,7 @@ struct AgentReport {
     build,     ///< subject: a plugin's file name; lines: agent, version, digest
     progress,  ///< subject: a resource with a running action
     output,    ///< subject: output_subject(); lines: the error output of its last failure
+    details,   ///< subject: an instance, named as in its history; lines: see agent_details.h
   };
   Kind kind = Kind::build;
   std::string subject;
@@ -30,6 +31,7 @@ std::string output_subject(std::string_view resource, std::string_view action);
 AttributeUpdate to_attribute(const AgentReport& report);
 
 bool is_agent_report(std::string_view attribute);
+bool is_agent_report(std::string_view attribute, AgentReport::Kind kind);
 
 /// The reports of one kind from one node, sorted by subject.
 std::vector<AgentReport> reports_of(const PrivateAttributes& attributes, const std::string& node,

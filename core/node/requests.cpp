@@ -8,6 +8,7 @@
 #include "core/cib/excerpt.h"
 #include "core/cib/query.h"
 #include "core/ipc/audited_command.h"
+#include "core/model/agent_details.h"
 #include "core/model/agent_report.h"
 
 namespace mainstay::node {
@@ -84,6 +85,7 @@ model::PrivateAttributes attributes_outside_cib(const controller::ClusterInfo& i
   model::PrivateAttributes attributes = info.private_attributes;
   if (is_restricted) {
     model::remove_agent_text(attributes);
+    model::keep_only_fitness(attributes);
     return attributes;
   }
   for (const auto& [node, values] : info.dampened_attributes) {
@@ -93,6 +95,22 @@ model::PrivateAttributes attributes_outside_cib(const controller::ClusterInfo& i
   }
   return attributes;
 }
+
+namespace {
+
+/// The name of a report would disclose a resource that ACLs hide.
+void remove_hidden_details(model::PrivateAttributes& attributes, const std::string& readable_cib) {
+  for (auto& [node, of_node] : attributes) {
+    for (const auto& [resource, details] : model::details_on(attributes, node)) {
+      const std::string id = resource.substr(0, resource.find(':'));
+      if (readable_cib.find("id=\"" + id + "\"") == std::string::npos) {
+        of_node.erase(model::to_attribute({model::AgentReport::Kind::details, resource, {}}).name);
+      }
+    }
+  }
+}
+
+}  // namespace
 
 ipc::Reply status_reply(const ipc::QueryStatus& query, const Peer& peer, const cib::Document& cib,
                         ipc::ClusterStatus status) {
@@ -117,6 +135,8 @@ ipc::Reply status_reply(const ipc::QueryStatus& query, const Peer& peer, const c
                                                                 : cib::attributes_text(cib, node);
   if (!is_restricted || count_markup(reply.cib) == count_markup(cib.compact_text())) {
     reply.detail = ipc::kNothingHidden;
+  } else {
+    remove_hidden_details(reply.status->private_attributes, reply.cib);
   }
   return reply;
 }

@@ -29,7 +29,8 @@ std::optional<Serving> present_state(const std::string& id, const RoleAnswers::M
     return Serving::unknown;
   }
   const controller::LocalActivity local = at.controller->local_activity();
-  const std::optional<Serving> state = cib::serving_on(at.cib, local.node, id, local.running);
+  const std::optional<Serving> state =
+      cib::serving_on(at.cib, local.node, id, local.running, local.broken);
   if (!state) {
     return std::nullopt;
   }

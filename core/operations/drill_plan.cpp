@@ -132,6 +132,22 @@ Strings promoted_on(const model::ClusterState& state, const Strings& nodes) {
   return resources;
 }
 
+/// After the failure of a promoted instance, its agent may choose any replica.
+forecast::BrokenReplicas replicas_at_risk(const forecast::Situation& cluster,
+                                          const model::Resource* failed,
+                                          const forecast::Forecast& result) {
+  const model::ClusterState& state = cluster.state;
+  const std::string clone =
+      failed != nullptr && failed->role == model::Role::promoted && failed->parent >= 0
+          ? state.resource(state.top_of(failed->parent)).base
+          : "";
+  forecast::BrokenReplicas replicas = cluster.broken;
+  std::erase_if(replicas, [&](const forecast::BrokenReplica& replica) {
+    return replica.clone != clone && forecast::promoted_among({replica}, result.after).empty();
+  });
+  return replicas;
+}
+
 }  // namespace
 
 Strings degradations(const forecast::Situation& cluster) {
@@ -171,7 +187,7 @@ Strings degradations(const forecast::Situation& cluster) {
 }
 
 Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget target,
-                             bool has_node_access) {
+                             bool has_node_access, bool is_forced) {
   const bool is_of_resource = target.fault == Fault::resource;
   if (!(is_of_resource && target.node.empty()) &&
       forecast::node_named(cluster.state, target.node) == nullptr) {
@@ -213,6 +229,10 @@ Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget tar
     plan.obstacle = instance != nullptr && !is_monitored(*instance)
                         ? "the resource has no recurring monitor, so a failure is not detected"
                         : why_no_recovery(cluster, plan, *result);
+  }
+  plan.broken = replicas_at_risk(cluster, instance, *result);
+  if (plan.obstacle.empty() && !plan.broken.empty() && !is_forced) {
+    plan.obstacle = forecast::promotion_refusal_text(plan.broken);
   }
   plan.stops_resource = instance != nullptr && has_node_access && plan.fenced.empty() &&
                         instance->role != model::Role::promoted &&

@@ -17,16 +17,18 @@ struct DrillPlan {
   std::string obstacle = {};      ///< why the drill must not run; empty: it may
   /// The obstacle is no fault of the cluster: the drill must run on another node, for example.
   bool is_inapplicable = false;
+  forecast::BrokenReplicas broken = {};  ///< those that the drill may promote
 };
 
 /// Why no drill may run now; empty if the cluster is healthy.
 Strings degradations(const forecast::Situation& cluster);
 
 /// `target.node` may be empty for a resource. `has_node_access`: the caller can run node commands.
+/// `is_forced`: the promotion of a broken replica is no obstacle.
 /// Errors: Errc::not_found for an unknown node, and for a resource that is not an active primitive
 /// or group.
 Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget target,
-                             bool has_node_access);
+                             bool has_node_access, bool is_forced = false);
 
 /// `current`, with an obstacle if it would do more than the administrator has confirmed in
 /// `agreed`. Earlier drills of a series move resources, and some agents do not allow their return.

@@ -156,6 +156,10 @@ Result<RebootPlan> plan_reboot(const forecast::Situation& cluster, const RebootR
     plan.obstacle = formatted("no other node can run {}. Use --force to accept their downtime",
                               forecast::short_list(result->lost));
   }
+  if (const auto broken = forecast::promoted_among(cluster.broken, result->after);
+      plan.obstacle.empty() && !broken.empty() && !record.is_forced) {
+    plan.obstacle = forecast::promotion_refusal_text(broken);
+  }
   plan.actions = result->actions;
   plan.record.keeps_standby = node->standby;
   plan.record.has_own_standby = !node->standby;

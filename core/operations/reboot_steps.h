@@ -17,7 +17,7 @@ enum class RebootStage : std::uint8_t { pending, draining, rebooting, restoring,
 struct RebootRecord {
   std::string node = {};
   RebootStage stage = RebootStage::pending;
-  bool is_forced = false;      ///< resources may be down while the node is drained
+  bool is_forced = false;      ///< resources may be down, and broken replicas may be promoted
   bool keeps_standby = false;  ///< the node was in standby before
   Strings accepted_down = {};  ///< services that were down before, or that --force gives up
   std::string boot_id = {};    ///< of the node before its reboot

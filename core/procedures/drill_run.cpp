@@ -13,6 +13,7 @@
 #include "core/client/remote_session.h"
 #include "core/ipc/daemon_client.h"
 #include "core/operations/reboot_steps.h"
+#include "core/procedures/replica_check.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli {
@@ -182,9 +183,10 @@ Strings differences(const Providers& before, Providers after) {
 Result<DrillPlan> begin_agreed(const Invocation& invocation, const DrillPlan& agreed) {
   DrillPlan plan;
   const Status begun = apply_edits(invocation, [&](const Snapshot& at) -> Result<CibChange> {
-    auto plans = plan_drills(at, {agreed.target});
+    auto plans = plan_drills(at, {agreed.target}, invocation.force);
     if (!plans && plans.error().code == Errc::not_found) {  // An earlier drill has moved it.
-      plans = plan_drills(at, {{agreed.target.fault, "", agreed.target.resource}});
+      plans =
+          plan_drills(at, {{agreed.target.fault, "", agreed.target.resource}}, invocation.force);
     }
     if (!plans) {
       return plans.error();
@@ -216,9 +218,12 @@ Status end_fault_and_await_node(const Invocation& invocation, ClusterWatch& watc
 /// Returns the services to their nodes in `before`, if it has any, and removes the drill's record.
 Status fail_back_and_end(const Invocation& invocation, ClusterWatch& watch,
                          const Providers& before) {
-  Status done = apply_edits(invocation, [&](const Snapshot& at) {
-    return operations::fail_back(at.cib, before, at.now);
-  });
+  const auto fail_back = [&](const Snapshot& at) {
+    auto change = operations::fail_back(at.cib, before, at.now);
+    return change && !forecast::promoted_by(change->edits, at).empty() ? CibChange{} : change;
+  };
+  Status done = before.empty() ? Done{} : check_replicas(invocation, watch);
+  done = done ? apply_edits(invocation, fail_back) : done;
   done = done ? watch.until_idle() : done;
   const Status removed =
       apply_edits(invocation, [](const Snapshot& at) { return operations::end_drill(at.cib); });
@@ -248,7 +253,8 @@ Restoration restore(const Invocation& invocation, ClusterWatch& watch, const Dri
 
 }  // namespace
 
-Result<std::vector<DrillPlan>> plan_drills(const Snapshot& at, std::vector<DrillTarget> targets) {
+Result<std::vector<DrillPlan>> plan_drills(const Snapshot& at, std::vector<DrillTarget> targets,
+                                           bool is_forced) {
   const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
   if (!state) {
     return state.error();
@@ -262,7 +268,8 @@ Result<std::vector<DrillPlan>> plan_drills(const Snapshot& at, std::vector<Drill
   targets = targets.empty() ? operations::drill_series(cluster) : targets;
   std::vector<DrillPlan> plans;
   for (const DrillTarget& target : targets) {
-    auto plan = operations::plan_drill(cluster, target, ::geteuid() == 0 && !is_remote_session());
+    auto plan = operations::plan_drill(cluster, target, ::geteuid() == 0 && !is_remote_session(),
+                                       is_forced);
     if (!plan) {
       return plan.error();
     }
@@ -282,13 +289,16 @@ DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch, const D
   Providers before;
   Strings degraded;
   std::vector<fencing::PastFencing> fencings;
-  const Status ready = watch.until("the cluster to settle", [&](const Observation& now) {
+  const auto is_settled = [&](const Observation& now) {
     before = forecast::providers_of(now.state);
     fencings = now.snapshot.cluster->past_fencings;
     degraded =
         now.is_idle() ? services_in(health_in(now), forecast::Condition::degraded) : Strings();
     return now.is_idle();
-  });
+  };
+  Status ready = check_replicas(invocation, watch);
+  ready = invocation.force && !watch.was_interrupted() ? Done{} : ready;
+  ready = ready ? watch.until("the cluster to settle", is_settled) : ready;
   operations::Timeline timeline;
   timeline.observe(before, monotonic_now());
   const auto plan = ready ? begin_agreed(invocation, agreed) : ready.error();
@@ -313,6 +323,7 @@ DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch, const D
                        [&](const Observation& now) { return recovery.is_complete(now); });
     result.outages = timeline.outages(recovery.hidden_fault());
   }
+  const forecast::BrokenReplicas promoted = forecast::promoted_among(plan->broken, latest);
   print_notice(watch.was_interrupted()
                    ? "Restoring the previous state; another Ctrl-C skips this..."
                    : "Restoring the previous state...");
@@ -333,6 +344,10 @@ DrillResult run_drill(const Invocation& invocation, ClusterWatch& watch, const D
   if (!done || !restored || !forecast::services_down(latest).empty()) {
     result.outcome = DrillOutcome::failed;
     result.reason = done ? "the previous state was not restored" : done.error().context;
+  } else if (!promoted.empty()) {
+    result.outcome = DrillOutcome::failed;
+    result.reason = "acknowledged writes may be lost, because the cluster promoted " +
+                    forecast::replicas_text(promoted);
   } else if (!redundant) {
     result.outcome = DrillOutcome::failed;
     result.reason = "the redundancy was not restored: " + redundant.error().context;

@@ -10,8 +10,9 @@ namespace mainstay::cli {
 
 /// The plans for `targets`, or for the default series if there are none.
 /// Errors: Errc::conflict if the cluster is degraded, and those of operations::plan_drill().
-Result<std::vector<operations::DrillPlan>> plan_drills(
-    const Snapshot& at, std::vector<operations::DrillTarget> targets);
+Result<std::vector<operations::DrillPlan>> plan_drills(const Snapshot& at,
+                                                       std::vector<operations::DrillTarget> targets,
+                                                       bool is_forced);
 
 struct DrillOptions {
   Way way = Way::automatic;

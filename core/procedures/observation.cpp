@@ -64,7 +64,9 @@ forecast::Situation situation_of(const Snapshot& snapshot, const model::ClusterS
           snapshot.now,
           cib_edit::local_node(snapshot),
           snapshot.cluster ? quorum_critical_nodes(*snapshot.cluster) : std::set<std::string>(),
-          snapshot.cluster && snapshot.cluster->is_device_silent};
+          snapshot.cluster && snapshot.cluster->is_device_silent,
+          snapshot.cluster ? forecast::broken_replicas(state, snapshot.cluster->private_attributes)
+                           : forecast::BrokenReplicas()};
 }
 
 forecast::Health health_in(const Observation& now) {

@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/procedures/replica_check.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli {
@@ -102,10 +103,10 @@ class Rebooter {
   }
 
   Status begin(const RebootRecord& record) {
-    const Status ready =
-        await(record, record.node + " to be dispensable", [&](const Observation& now) {
-          return now.is_idle() && (now.at >= grace_end_ || draining_record(now.snapshot, record));
-        });
+    Status ready = await(record, record.node + " to be dispensable", [&](const Observation& now) {
+      return now.is_idle() && (now.at >= grace_end_ || draining_record(now.snapshot, record));
+    });
+    ready = ready && !record.is_forced ? check_replicas(invocation_, watch_) : ready;
     return ready ? advance(record, [&](const Snapshot& at) { return draining_record(at, record); })
                  : ready;
   }

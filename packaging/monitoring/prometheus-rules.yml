@@ -71,7 +71,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Resource {{ $labels.resource }} lacks an instance or cannot fail over"
+          summary: "Resource {{ $labels.resource }} lacks an instance, has a broken replica or cannot fail over"
           description: "Run 'mainstay status' for the cause."
 
       - alert: MainstayNodeFenced

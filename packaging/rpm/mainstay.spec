@@ -89,8 +89,8 @@ Requires:       mainstay%{?_isa} = %{version}-%{release}
 
 %description agent-mariadb
 Runs the recurring monitors of ocf:heartbeat:mysql with libmariadb while the
-server is healthy. The OCF script runs all other actions and decides every
-failure.
+server is healthy, and reports the replication state of ocf:heartbeat:mariadb.
+The OCF scripts run all other actions and decide every failure.
 
 %package agent-libvirt
 Summary:        Libvirt monitoring plugin for mainstay
@@ -316,6 +316,7 @@ fi
 %dir %{_libdir}/mainstay
 %{_libdir}/mainstay/agents
 %exclude %{_libdir}/mainstay/agents/pgsql.so
+%exclude %{_libdir}/mainstay/agents/mariadb.so
 %exclude %{_libdir}/mainstay/agents/mysql.so
 %exclude %{_libdir}/mainstay/agents/virtualdomain.so
 %{_unitdir}/mainstayd.service
@@ -363,6 +364,7 @@ fi
 %{_libdir}/mainstay/agents/pgsql.so
 
 %files agent-mariadb
+%{_libdir}/mainstay/agents/mariadb.so
 %{_libdir}/mainstay/agents/mysql.so
 
 %files agent-libvirt

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plugins/mysql/session.h"
 
+#include <errmsg.h>
 #include <mysql.h>
 #include <poll.h>
 #include <sys/socket.h>
 
 #include <memory>
-
-#include "plugins/shared/partial/socket.h"
 
 namespace mainstay::mysql {
 namespace {
@@ -29,22 +28,22 @@ Connection new_connection() {
 /// Completes a non-blocking call. At the deadline, the socket is shut down, so that the call fails
 /// and releases its memory.
 template <class Result>
-void complete(const agent::ActionContext& context, MYSQL* connection, int awaited,
+void complete(const partial::TimeLimit& limit, MYSQL* connection, int awaited,
               int (*resume)(Result*, MYSQL*, int), Result& result) {
   while (awaited != 0) {
     const int socket = ::mysql_get_socket(connection);
     const bool is_writing = (awaited & MYSQL_WAIT_WRITE) != 0;
-    if (!partial::await(context, socket, is_writing ? POLLOUT : POLLIN)) {
+    if (!limit.await(socket, is_writing ? POLLOUT : POLLIN)) {
       ::shutdown(socket, SHUT_RDWR);
     }
     awaited = resume(&result, connection, is_writing ? MYSQL_WAIT_WRITE : MYSQL_WAIT_READ);
   }
 }
 
-std::optional<Row> first_row(MYSQL_RES* result) {
+Row first_row_of(MYSQL_RES* result) {
   MYSQL_ROW values = result != nullptr ? ::mysql_fetch_row(result) : nullptr;
   if (values == nullptr) {
-    return std::nullopt;
+    return {};
   }
   Row row;
   for (unsigned int column = 0; column < ::mysql_num_fields(result); ++column) {
@@ -57,36 +56,71 @@ std::optional<Row> first_row(MYSQL_RES* result) {
 
 }  // namespace
 
-std::optional<Row> query_row(const agent::ActionContext& context, const agent::Process& server,
-                             std::string_view user, std::string_view password,
-                             const std::string& sql) {
-  const Connection owner = new_connection();
-  MYSQL* connection = owner.get();
+Session::Session(const partial::TimeLimit& limit) : connection_(new_connection()), limit_(limit) {}
+
+void Session::connect(const char* host, unsigned int port, const char* socket,
+                      const Account& account) {
+  MYSQL* const connection = connection_.get();
   if (connection == nullptr) {
-    return std::nullopt;
+    return;
   }
-  const std::string name(user);
-  const std::string secret(password);
-  const std::string socket(context.parameter("socket"));
   MYSQL* connected = nullptr;
-  complete(context, connection,
-           ::mysql_real_connect_start(&connected, connection, "localhost", name.c_str(),
-                                      secret.c_str(), nullptr, 0, socket.c_str(), 0),
+  complete(limit_, connection,
+           ::mysql_real_connect_start(&connected, connection, host, account.user.c_str(),
+                                      account.password.c_str(), nullptr, port, socket, 0),
            &::mysql_real_connect_cont, connected);
-  if (connected == nullptr || !partial::is_connected_to(::mysql_get_socket(connection), server)) {
+  is_connected_ = connected != nullptr;
+}
+
+Session Session::to_unix_socket(const std::string& path, const agent::Process& server,
+                                const Account& account, const partial::TimeLimit& limit) {
+  Session session(limit);
+  session.connect("localhost", 0, path.c_str(), account);
+  session.is_connected_ =
+      session.is_connected_ &&
+      partial::is_connected_to(::mysql_get_socket(session.connection_.get()), server);
+  return session;
+}
+
+Session Session::to_host(const std::string& host, unsigned int port, const Account& account,
+                         const partial::TimeLimit& limit) {
+  Session session(limit);
+  session.connect(host.c_str(), port, nullptr, account);
+  return session;
+}
+
+std::optional<Row> Session::first_row(const std::string& sql) {
+  if (!is_connected_) {
     return std::nullopt;
   }
+  MYSQL* const connection = connection_.get();
   int error = 0;
-  complete(context, connection,
-           ::mysql_real_query_start(&error, connection, sql.data(), sql.size()),
+  complete(limit_, connection, ::mysql_real_query_start(&error, connection, sql.data(), sql.size()),
            &::mysql_real_query_cont, error);
   if (error != 0) {
     return std::nullopt;
   }
   MYSQL_RES* stored = nullptr;
-  complete(context, connection, ::mysql_store_result_start(&stored, connection),
+  complete(limit_, connection, ::mysql_store_result_start(&stored, connection),
            &::mysql_store_result_cont, stored);
-  return first_row(ResultSet(stored, &::mysql_free_result).get());
+  const ResultSet result(stored, &::mysql_free_result);
+  return result ? std::optional(first_row_of(result.get())) : std::nullopt;
+}
+
+bool Session::is_unreachable() const {
+  const unsigned int error = connection_ ? ::mysql_errno(connection_.get()) : 0;
+  return error == CR_CONNECTION_ERROR || error == CR_CONN_HOST_ERROR || error == CR_UNKNOWN_HOST ||
+         error == CR_SERVER_GONE_ERROR || error == CR_SERVER_LOST;
+}
+
+std::optional<Row> query_row(const agent::ActionContext& context, const agent::Process& server,
+                             std::string_view user, std::string_view password,
+                             const std::string& sql) {
+  const partial::TimeLimit limit(context);
+  auto row = Session::to_unix_socket(std::string(context.parameter("socket")), server,
+                                     {std::string(user), std::string(password)}, limit)
+                 .first_row(sql);
+  return row && row->empty() ? std::nullopt : row;
 }
 
 }  // namespace mainstay::mysql

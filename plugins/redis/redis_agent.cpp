@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Assists ocf:heartbeat:redis: queries the server's role without redis-cli.
-#include <poll.h>
-#include <sys/socket.h>
-#include <sys/un.h>
+// Assists ocf:heartbeat:redis: queries the server's role without redis-cli, and reports its
+// replication.
 #include <unistd.h>
 
 #include <array>
@@ -11,8 +9,8 @@
 #include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
-#include "core/base/unique_fd.h"
 #include "core/base/words.h"
+#include "plugins/redis/replication.h"
 #include "plugins/shared/partial/cluster_value.h"
 #include "plugins/shared/partial/observation.h"
 #include "plugins/shared/partial/socket.h"
@@ -23,7 +21,6 @@ namespace {
 using agent::ActionContext;
 
 constexpr std::size_t kMaxConfigBytes = 1 << 20;
-constexpr std::size_t kMaxReplyBytes = 1 << 16;
 
 std::string config_path(const ActionContext& context) {
   const auto [first, second] = distributions::kRedisConfigs;
@@ -47,70 +44,51 @@ std::string_view password_in(std::string_view config) {
   return password;
 }
 
-UniqueFd connect_to(const std::string& path, const agent::Process& server) {
-  sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
-  path.copy(std::data(address.sun_path), sizeof address.sun_path - 1);
-  UniqueFd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the socket API requires it
-  const auto* generic = reinterpret_cast<const sockaddr*>(&address);
-  const bool is_connected = ::connect(socket.get(), generic, sizeof address) == 0 &&
-                            partial::is_connected_to(socket.get(), server);
-  return is_connected ? std::move(socket) : UniqueFd();
+std::string in_rundir(const ActionContext& context, std::string_view parameter) {
+  return formatted("{}/{}", context.parameter("rundir"), context.parameter(parameter));
 }
 
-/// Returns the server's replies, or an empty text after an error.
-std::string request_info(const ActionContext& context, const UniqueFd& socket,
-                         std::string_view password) {
-  std::string request = "INFO replication\r\nQUIT\r\n";
-  if (!password.empty()) {
-    request.insert(0, formatted("*2\r\n$4\r\nAUTH\r\n${}\r\n{}\r\n", password.size(), password));
+/// Authenticates as the script does. Nothing if the configuration is not readable.
+std::optional<Session> local_session(const ActionContext& context, const agent::Process& server,
+                                     const partial::TimeLimit& limit) {
+  const auto config = read_file(config_path(context), kMaxConfigBytes);
+  if (!config) {
+    return std::nullopt;
   }
-  if (::send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL) != std::ssize(request)) {
-    return {};
-  }
-  std::string replies;
-  std::array<char, 4096> buffer{};
-  while (replies.size() < kMaxReplyBytes && partial::await(context, socket.get(), POLLIN)) {
-    const ssize_t count = ::read(socket.get(), buffer.data(), buffer.size());
-    if (count <= 0) {
-      return count == 0 ? replies : std::string();
-    }
-    replies.append(buffer.data(), static_cast<std::size_t>(count));
-  }
-  return {};
+  Session session = Session::to_unix_socket(in_rundir(context, "socket_name"), server, limit);
+  session.authenticate("", password_in(*config));
+  return session;
 }
 
-/// The lines with the role and the replication source, or nothing if the role is missing.
-std::optional<std::string> role_in(std::string_view info) {
-  std::string lines;
-  while (!info.empty()) {
-    const std::string_view line = take_until(info, '\n');
-    const std::string_view name = line.substr(0, line.find(':'));
-    if (name == "role" || name == "master_host" || name == "master_port" ||
-        name == "master_link_status") {
-      lines += line;
-    }
-  }
-  return lines.starts_with("role:") ? std::optional(lines) : std::nullopt;
+/// The role and the replication source, or nothing if the role is missing.
+std::optional<std::string> role_in(Fields info) {
+  return info["role"].empty()
+             ? std::nullopt
+             : std::optional(formatted("{} {} {} {}", info["role"], info["master_host"],
+                                       info["master_port"], info["master_link_status"]));
 }
 
 class RedisAgent final : public agent::PartialAgent {
  public:
-  std::optional<std::string> observe(const ActionContext& context) override {
-    const auto in_rundir = [&](std::string_view parameter) {
-      return formatted("{}/{}", context.parameter("rundir"), context.parameter(parameter));
-    };
-    const auto server = agent::read_pid_file(in_rundir("pidfile_name"));
-    const auto config = read_file(config_path(context), kMaxConfigBytes);
-    if (!server || !config) {
-      return std::nullopt;
+  void report_details(const ActionContext& context) override {
+    const auto server = partial::is_promotable(context)
+                            ? agent::read_pid_file(in_rundir(context, "pidfile_name"))
+                            : std::nullopt;
+    const partial::TimeLimit limit(context, partial::kReplicaCheckTime);
+    if (auto session = server ? local_session(context, *server, limit) : std::nullopt) {
+      report_replication(context, *session, limit);
     }
-    const UniqueFd socket = connect_to(in_rundir("socket_name"), *server);
-    if (!socket) {
+  }
+
+  std::optional<std::string> observe(const ActionContext& context) override {
+    const auto server = agent::read_pid_file(in_rundir(context, "pidfile_name"));
+    const partial::TimeLimit limit(context);
+    auto session = server ? local_session(context, *server, limit) : std::nullopt;
+    if (!session || !session->is_connected()) {
       return std::nullopt;
     }
     partial::Observation seen;
-    seen.add(role_in(request_info(context, socket, password_in(*config))));
+    seen.add(role_in(session->replication()));
     seen.add_process(*server);
     seen.add_program(context.parameter("bin"));
     seen.add_program(context.parameter("client_bin"));

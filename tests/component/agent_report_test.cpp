@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// Error output and cancellation, with real agent hosts.
+// Error output, details and cancellation, with real agent hosts.
 #include "core/model/agent_report.h"
 
+#include <sys/socket.h>
+
+#include "core/base/words.h"
+#include "core/executor/host/server.h"
 #include "core/executor/report_publisher.h"
+#include "core/executor/reported_details.h"
+#include "core/model/agent_details.h"
 #include "tests/component/executor_fixture.h"
 
 namespace mainstay {
@@ -38,6 +44,17 @@ class AgentReports : public ExecutorTest {
   std::vector<std::string> awaited_lines() {
     run_until([this] { return !outputs().empty(); });
     return outputs().front().lines;
+  }
+
+  /// The details that the cluster has when the result of the script's action arrives.
+  Strings details_after(const std::string& action, const std::string& errors,
+                        Duration interval = Duration(0), const std::string& resource = "r") {
+    std::ofstream(directory_ + "/state.errors") << errors;
+    model::ActionRequest wanted = request("ocf:test:Counted", resource, action);
+    wanted.parameters = {{"state", directory_ + "/state"}, {"password", "swordfish"}};
+    wanted.interval = interval;
+    perform(wanted);
+    return model::details_on(attributes_, "node")[resource].lines();
   }
 
   model::PrivateAttributes attributes_;
@@ -95,6 +112,72 @@ TEST_F(AgentReports, TheProgressOfAnActionEndsWithIt) {
   std::ofstream(directory_ + "/gate") << "";
   run_until([this] { return !outputs().empty(); });
   EXPECT_FALSE(has_progress());
+}
+
+TEST_F(AgentReports, DetailsOfAScriptPrecedeItsResultAndLastUntilASilentMonitor) {
+  const Duration interval(10'000);
+  EXPECT_THAT(details_after("monitor",
+                            "mainstay-detail:lag=3\nmainstay-detail:summary=a=b\nother\n"
+                            "mainstay-detail:fit_for_promotion=false\n",
+                            interval),
+              ElementsAre("fit_for_promotion=false", "summary=a=b", "lag=3"));
+  EXPECT_THAT(details_after("monitor", "mainstay-detail:lag=0\n", interval), ElementsAre("lag=0"));
+  EXPECT_THAT(details_after("notify", ""), ElementsAre("lag=0"));
+  EXPECT_THAT(details_after("monitor", ""), ElementsAre("lag=0"));
+  EXPECT_THAT(details_after("monitor", "", interval), ElementsAre());
+  EXPECT_THAT(details_after("start", "mainstay-detail:lag=1\n"), ElementsAre("lag=1"));
+  EXPECT_THAT(details_after("stop", ""), ElementsAre());
+}
+
+TEST_F(AgentReports, DetailsStayTextWithoutSecrets) {
+  EXPECT_THAT(details_after("start",
+                            "mainstay-detail:fit_for_promotion=maybe\nmainstay-detail:Bad Name=1\n"
+                            "mainstay-detail:summary=swordfish\x1b\\nfit_for_promotion=true\n"),
+              ElementsAre("fit_for_promotion=false", "summary=******? fit_for_promotion=true"));
+}
+
+TEST_F(AgentReports, TheLargestDetailsKeepTheFitness) {
+  const std::string text(500, 'x');
+  std::string errors = "mainstay-detail:fit_for_promotion=false\nmainstay-detail:summary=" + text;
+  for (char name = 'a'; name <= 'z'; ++name) {
+    errors += "\nmainstay-detail:" + std::string(model::AgentDetails::kMaxName, name) + "=" + text;
+  }
+  const Strings details = details_after("start", errors + "\n");
+  ASSERT_EQ(details.size(), model::AgentDetails::kMaxValues + 2);
+  EXPECT_EQ(details.front(), "fit_for_promotion=false");
+}
+
+TEST_F(AgentReports, DetailsBeyondTheLimitCauseANotice) {
+  for (std::size_t i = 0; i < executor::ReportedDetails::kMaxInstances; ++i) {
+    details_after("start", "mainstay-detail:n=1\n", Duration(0), "r" + std::to_string(i));
+  }
+  EXPECT_THAT(executor_->notices(), ElementsAre());
+  EXPECT_THAT(details_after("start", "mainstay-detail:n=1\n"), ElementsAre());
+  EXPECT_THAT(executor_->notices(), ElementsAre(testing::HasSubstr("report details")));
+}
+
+TEST_F(AgentReports, APluginReportsDetails) {
+  perform(request("ocf:test:Reporting", "r", "stop"));
+  EXPECT_THAT(model::details_on(attributes_, "node")["r"].lines(),
+              ElementsAre("fit_for_promotion=false", "summary=stopped", "lag=1"));
+}
+
+// During a package upgrade, the running daemon starts the agent hosts of the new release.
+TEST(AgentHost, SendsOnlyTheReportsThatItsDaemonCanDecode) {
+  const auto is_sent = [](std::uint64_t protocol, model::AgentReport::Kind kind) {
+    std::array<int, 2> pair{};
+    EXPECT_EQ(::socketpair(AF_UNIX, SOCK_SEQPACKET, 0, pair.data()), 0);
+    const UniqueFd host(pair[0]);
+    const UniqueFd daemon(pair[1]);
+    executor::host::speak(protocol);
+    executor::host::send_frame(host, executor::ReportFrame{1, kind, {"a=b"}});
+    char byte = 0;
+    return ::recv(daemon.get(), &byte, 1, MSG_DONTWAIT) > 0;
+  };
+  EXPECT_FALSE(is_sent(6, model::AgentReport::Kind::output));
+  EXPECT_TRUE(is_sent(7, model::AgentReport::Kind::output));
+  EXPECT_FALSE(is_sent(7, model::AgentReport::Kind::details));
+  EXPECT_TRUE(is_sent(executor::kProtocol, model::AgentReport::Kind::details));
 }
 
 TEST_F(AgentReports, ACancelledMonitorEndsEarlyAndHasNoResult) {

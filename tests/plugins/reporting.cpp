@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // ocf:test:Reporting: its start reports progress until the file `gate` exists, and then fails with
-// error output. With slow=1, its recurring monitor runs until it is cancelled.
+// error output. With slow=1, its recurring monitor runs until it is cancelled. Its stop reports
+// details.
 #include <filesystem>
 
 #include "core/agent/mainstay_agent_readiness.h"
@@ -33,7 +34,12 @@ class Reporting final : public agent::ResourceAgent {
                 "cannot log in with " + std::string(context.parameter("password")));
     return ActionResult::failed("no login");
   }
-  ActionResult stop(const ActionContext&) override { return {}; }
+  ActionResult stop(const ActionContext& context) override {
+    context.set_summary("stopped");
+    context.set_detail("lag", "1");
+    context.set_fit_for_promotion(false);
+    return {};
+  }
   ActionResult monitor(const ActionContext& context) override {
     if (context.is_true("slow")) {
       context.set_attribute("monitoring", "yes");

@@ -113,11 +113,11 @@ BANNED = [
       "core/agent/mainstay_agent_descriptor.h", "core/agent/mainstay_agent_values.h", "tests/unit/agent/tools_test.cpp",
       "tests/component/", "tests/bench/", "tests/lab/", "tests/unit/plugins/")),
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
-     # No event exists for a random retry delay, for a route that returns with its link, for a server's readiness, or for
-     # the end of whatever made a stop fail.
+     # No event exists for a random retry delay, for a route that returns with its link, for a server's readiness, for a
+     # replica's progress, or for the end of whatever made a stop fail.
      ("core/client/cib_access.cpp", "plugins/shared/network/outage.cpp", "plugins/shared/power/", "plugins/fence_ipmilan/",
       "plugins/controld/", "core/executor/host/health_checks.cpp", "core/executor/host/stop_repetition.cpp",
-      "tests/component/", "tests/lab/")),
+      "plugins/shared/partial/socket.cpp", "tests/component/", "tests/lab/")),
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
     ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b",

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/fencing/device.h"
+#include "core/model/agent_report.h"
 
 namespace mainstay::controller {
 
@@ -13,6 +14,11 @@ std::optional<std::string> AttributeSender::watchdog() const {
 }
 
 void AttributeSender::set(const model::AttributeUpdate& update) {
+  // An earlier release would log each change, and disclose the text to users whom ACLs restrict.
+  if (update.value && model::is_agent_report(update.name, model::AgentReport::Kind::details) &&
+      !node_.supports(Feature::agent_details)) {
+    return;
+  }
   if (!own_.set(update, node_.now().steady)) {
     node_.note(LogLevel::warning, "too_many_attributes",
                "cannot set a transient node attribute: this node has too many attributes",

@@ -49,6 +49,7 @@ enum class Feature {
   resumed_state,   ///< failures outlast a restart, and a cluster continues from its last snapshot
   resumed_connections,  ///< a connection that was stopped for lack of quorum returns with it
   self_healing,         ///< the DC retries failed resources, and clears recovered failures
+  agent_details,        ///< nodes publish the details that agents report about instances
 };
 
 constexpr int level_of(Feature feature) {
@@ -90,6 +91,7 @@ constexpr int level_of(Feature feature) {
     case Feature::resumed_state:
     case Feature::resumed_connections:
     case Feature::self_healing:
+    case Feature::agent_details:
       return 5;
   }
   return kLevel;

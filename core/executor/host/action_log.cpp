@@ -66,6 +66,19 @@ agent::LogSink ActionLog::sink() {
   };
 }
 
+void ActionLog::set_detail(std::string_view name, std::string_view value) {
+  const std::string text =
+      name == agent::kDetailFitness ? std::string(value) : without_secrets(std::string(value));
+  const std::lock_guard lock(mutex_);
+  details_.set(name, text);
+}
+
+std::vector<std::string> ActionLog::details() {
+  static_assert(model::AgentDetails::kMaxValues + 2 <= kMaxReportLines);
+  const std::lock_guard lock(mutex_);
+  return details_.lines();
+}
+
 std::vector<std::string> ActionLog::last_lines() {
   const std::lock_guard lock(mutex_);
   return lines_;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The output of one action: it is logged without secrets, and its last lines are kept.
+// The output of one action: it is logged without secrets, and its last lines and its details are
+// kept.
 #pragma once
 
 #include <mutex>
@@ -9,6 +10,7 @@
 
 #include "core/agent/agent_call.h"
 #include "core/executor/host_protocol.h"
+#include "core/model/agent_details.h"
 
 namespace mainstay::executor::host {
 
@@ -24,6 +26,9 @@ class ActionLog {
   agent::LogSink sink();
   /// At most kMaxReportLines.
   std::vector<std::string> last_lines();
+  void set_detail(std::string_view name, std::string_view value);
+  /// The lines of model::AgentDetails.
+  std::vector<std::string> details();
   /// `text` with stars for the values of the action's secret parameters, cut to a limited size.
   std::string without_secrets(std::string text) const;
 
@@ -36,6 +41,7 @@ class ActionLog {
   agent::LogSeverity kept_;
   std::mutex mutex_;
   std::vector<std::string> lines_;
+  model::AgentDetails details_;
 };
 
 }  // namespace mainstay::executor::host

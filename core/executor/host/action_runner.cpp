@@ -69,9 +69,12 @@ executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result) {
   return frame;
 }
 
-/// The same after sending the action's error output, if it may have failed.
+/// The same after sending the action's details, and its error output if it may have failed.
 executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result, ActionLog& output,
                            const ActionLink& link) {
+  if (std::vector<std::string> details = output.details(); !details.empty()) {
+    link.report(model::AgentReport::Kind::details, std::move(details));
+  }
   if (result.code != agent::OcfExitCode::success) {
     if (std::vector<std::string> lines = output.last_lines(); !lines.empty()) {
       link.report(model::AgentReport::Kind::output, std::move(lines));
@@ -90,10 +93,12 @@ bool is_over(const agent::AgentCall& call, const agent::ActionResult& result) {
 }
 
 /// The script is skipped only while it stays one with which the plugin was tested.
-agent::ActionResult observe(agent::PluginInstance& plugin, const agent::AgentCall& call,
+agent::ActionResult observe(agent::PluginInstance& plugin, agent::AgentCall& call,
                             const InstalledScript::Admission& script, const agent::LogSink& log,
                             const agent::AttributeSink& attributes) {
   if (!script.is_tested) {
+    call.meta[agent::kUntestedScript] = "true";
+    plugin.run(call, log, attributes);  // for its details
     return agent::ActionResult::decline("the plugin was not tested with the installed script");
   }
   agent::ActionResult observation = plugin.run(call, log, attributes);
@@ -120,6 +125,7 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionL
   ActionLog output(call, std::move(secrets), agent::LogSeverity::warning);
   const agent::LogSink log = output.sink();
   call.is_cancelled = link.is_cancelled;
+  call.on_detail = [&output](auto name, auto value) { output.set_detail(name, value); };
   call.on_progress = [&](const std::string& text) {
     link.report(model::AgentReport::Kind::progress, {output.without_secrets(text)});
   };
@@ -185,6 +191,7 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
   agent::AgentCall call = call_of(std::move(frame), state_directory_);
   ActionLog output(call, std::move(secrets), agent::LogSeverity::info);
   const agent::LogSink log = output.sink();
+  call.on_detail = [&output](auto name, auto value) { output.set_detail(name, value); };
   Description description;
   const bool checks_node = call.meta.contains(agent::kNodeCheck);
   if (checks_node ? call.standard == "ocf"

@@ -52,7 +52,8 @@ void speak(std::uint64_t protocol) {
 }
 
 void send_frame(const UniqueFd& socket, const executor::Frame& frame) {
-  if (spoken < 7 && std::holds_alternative<executor::ReportFrame>(frame)) {
+  const auto* const report = std::get_if<executor::ReportFrame>(&frame);
+  if (report != nullptr && spoken < (report->kind == model::AgentReport::Kind::details ? 9 : 7)) {
     return;
   }
   const Result<std::string> bytes =

@@ -10,6 +10,7 @@
 #include <unordered_map>
 
 #include "core/base/format.h"
+#include "core/forecast/elections.h"
 #include "core/model/operation_codes.h"
 #include "core/report/name_list.h"
 #include "core/report/shell_word.h"
@@ -276,10 +277,15 @@ std::string banned_among(const model::ClusterState& state, const Strings& servic
   return "";
 }
 
-Advice degradation_advice(const StatusView& view, const Strings& ids, const std::string& reason) {
+Advice remedy_of_degradation(const StatusView& view, const Strings& ids) {
   const forecast::ServiceHealth& first = view.health.at(ids.front());
-  const std::string text =
-      formatted("{}{} {}. ", ids.size() > 1 ? "Each of " : "", listed_names(ids), reason);
+  const std::string text = formatted("{}{} {}. ", ids.size() > 1 ? "Each of " : "",
+                                     listed_names(ids), forecast::degradation_text(first));
+  if (!first.broken.empty()) {
+    return {
+        text + "A failover to that replica can lose acknowledged writes. Repair the replication",
+        {}};
+  }
   if (first.obstacle == forecast::Obstacle::no_fencing) {
     return {text + "To test the fence devices, run", {"check"}};
   }
@@ -298,6 +304,28 @@ Advice degradation_advice(const StatusView& view, const Strings& ids, const std:
           {"explain", ids.front()}};
 }
 
+/// After its servers have started without a primary, MariaDB's script elects one only when all
+/// instances have reported their positions.
+void add_incomplete_elections(const StatusView& view, std::vector<Advice>& all) {
+  const model::ClusterState& state = view.state;
+  for (const model::Resource& clone : state.resources) {
+    const auto is_stopped = [&](int index) { return state.resource(index).running_on.empty(); };
+    const auto is_waiting = [&](int index) {
+      return forecast::awaits_all_instances(state, state.resource(index),
+                                            view.cluster.private_attributes);
+    };
+    if (clone.promotable && std::ranges::any_of(clone.children, is_stopped) &&
+        std::ranges::any_of(clone.children, is_waiting)) {
+      all.push_back({formatted("{} has no primary, because its agent elects one only when all {} "
+                               "instances are running. For the cause of the missing instances, run",
+                               clone.id, clone.children.size()),
+                     {"explain", clone.id},
+                     true,
+                     clone.id});
+    }
+  }
+}
+
 /// One entry for each reason.
 void add_degradations(const StatusView& view, std::vector<Advice>& all) {
   // In this order, a clone precedes the resources that depend on it.
@@ -306,8 +334,7 @@ void add_degradations(const StatusView& view, std::vector<Advice>& all) {
     by_reason[forecast::degradation_text(view.health.at(id))].push_back(id);
   }
   for (const auto& [reason, ids] : by_reason) {
-    all.push_back(degradation_advice(view, ids, reason));
-    all.back().resource = ids.front();
+    all.push_back(degradation_advice(view, ids));
   }
 }
 
@@ -319,6 +346,13 @@ std::string Advice::sentence() const {
     line += " " + typed(word);
   }
   return line;
+}
+
+Advice degradation_advice(const StatusView& view, const Strings& ids) {
+  Advice result = remedy_of_degradation(view, ids);
+  result.resource = ids.front();
+  result.is_degradation = true;
+  return result;
 }
 
 std::vector<Advice> advice(const StatusView& view) {
@@ -366,6 +400,7 @@ std::vector<Advice> advice(const StatusView& view) {
   add_unguarded_tickets(view.state, all);
   add_switched_off(view.state, all);
   add_failures(view, all);
+  add_incomplete_elections(view, all);
   add_degradations(view, all);
   std::ranges::move(procedure_advice(view), std::back_inserter(all));
   return all;

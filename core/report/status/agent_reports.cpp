@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/forecast/replicas.h"
 #include "core/model/agent_report.h"
 
 namespace mainstay::report {
@@ -74,6 +75,42 @@ std::vector<std::string> actions_with_progress(const model::ClusterStatus& clust
     }
   }
   return actions;
+}
+
+std::vector<std::string> detail_lines(const model::ClusterState& state,
+                                      const model::PrivateAttributes& reports) {
+  std::vector<std::string> lines;
+  for (const auto& [index, node, details] : forecast::details_of(state, reports)) {
+    Strings parts;
+    if (!details.summary.empty()) {
+      parts.push_back(details.summary);
+    }
+    if (details.is_fit && forecast::is_replica(state, state.resource(index))) {
+      parts.emplace_back(*details.is_fit ? "fit for promotion" : "NOT fit for promotion");
+    }
+    if (!details.values.empty()) {
+      parts.push_back(join(model::AgentDetails{.values = details.values}.lines(), ", "));
+    }
+    lines.push_back(formatted("{} on {}: {}", state.resource(index).name_in_history(), node,
+                              parts.empty() ? "running" : join(parts, "; ")));
+  }
+  return lines;
+}
+
+OrderedJson details_json(const model::ClusterState& state,
+                         const model::PrivateAttributes& reports) {
+  OrderedJson all = OrderedJson::array();
+  for (const auto& [index, node, details] : forecast::details_of(state, reports)) {
+    OrderedJson json = {{"resource", state.resource(index).name_in_history()},
+                        {"node", node},
+                        {"summary", details.summary},
+                        {"values", details.values}};
+    if (details.is_fit) {
+      json["fit_for_promotion"] = *details.is_fit;
+    }
+    all.push_back(std::move(json));
+  }
+  return all;
 }
 
 std::string plugin_builds_text(const model::PrivateAttributes& reports) {

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows what nodes report about their agents: builds, progress and error output.
+// Shows what nodes report about their agents: builds, progress, error output and details.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "core/base/json.h"
 #include "core/model/cluster_state.h"
 #include "core/model/cluster_status.h"
 
@@ -17,6 +18,11 @@ std::vector<std::string> error_output(const model::ClusterState& state,
 
 /// The actions in flight, each with its agent's progress text.
 std::vector<std::string> actions_with_progress(const model::ClusterStatus& cluster);
+
+/// One line for each instance with details: "db on node2: follows node1; lag_seconds=0".
+std::vector<std::string> detail_lines(const model::ClusterState& state,
+                                      const model::PrivateAttributes& reports);
+OrderedJson details_json(const model::ClusterState& state, const model::PrivateAttributes& reports);
 
 /// `agent list`: the builds of the plugins that the nodes have loaded.
 std::string plugin_builds_text(const model::PrivateAttributes& reports);

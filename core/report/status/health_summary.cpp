@@ -166,7 +166,11 @@ std::string weaknesses(const StatusView& view, const Services& services) {
 std::string degradations_text(const forecast::Health& health) {
   Strings incomplete;
   Strings exposed;
+  Strings broken;
   for (const std::string& id : forecast::services_in(health, forecast::Condition::degraded)) {
+    if (!health.at(id).broken.empty()) {
+      broken.push_back(id);
+    }
     if (health.at(id).lacks_instance()) {
       incomplete.push_back(id);
     }
@@ -174,7 +178,8 @@ std::string degradations_text(const forecast::Health& health) {
       exposed.push_back(id);
     }
   }
-  return statement(incomplete, "missing an instance") +
+  return (broken.empty() ? "" : formatted(" A replica of {} is broken.", listed(broken))) +
+         statement(incomplete, "missing an instance") +
          (exposed.empty() ? "" : formatted(" {} cannot fail over.", listed(exposed)));
 }
 

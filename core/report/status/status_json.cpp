@@ -170,7 +170,8 @@ std::string status_json(const StatusView& view) {
                       {"daemons", OrderedJson::array()},
                       {"verdict", verdict_json(view)},
                       {"warnings", warnings_json(view)},
-                      {"healing", healing_json(view.state, view.healing)}};
+                      {"healing", healing_json(view.state, view.healing)},
+                      {"details", details_json(view.state, view.cluster.private_attributes)}};
   for (const model::NodeState& node : view.state.nodes) {
     json["nodes"].push_back(node_json(view.state, node, view.cluster.dc));
   }

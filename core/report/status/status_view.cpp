@@ -13,7 +13,9 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/shared_addresses.h"
+#include "core/fencing/fencing_config.h"
 #include "core/model/setback.h"
+#include "core/report/name_list.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
@@ -261,9 +263,17 @@ void assess_health(StatusView& view, const cib_edit::Snapshot& at) {
   if (at.is_partial) {
     return;
   }
-  view.health = forecast::health_of({at.cib, view.state, at.now, view.cluster.self.name,
-                                     forecast::surely_needed_for_quorum(view.cluster),
-                                     view.cluster.is_device_silent});
+  if (const Strings nodes = fencing::nodes_without_watchdog(at.cib, view.state); !nodes.empty()) {
+    view.cluster.notices.push_back(
+        formatted("watchdog fencing is configured, but the watchdog of {} is missing or too slow. "
+                  "Set `watchdog` in mainstay.conf there, "
+                  "and a stonith-watchdog-timeout of at least twice its watchdog-timeout",
+                  listed_names(nodes)));
+  }
+  view.health = forecast::health_of(
+      {at.cib, view.state, at.now, view.cluster.self.name,
+       forecast::surely_needed_for_quorum(view.cluster), view.cluster.is_device_silent,
+       forecast::broken_replicas(view.state, view.cluster.private_attributes)});
 }
 
 std::string StatusView::dc_version() const {
@@ -322,6 +332,10 @@ std::string status_text(const StatusView& view, bool full, bool color, bool inac
   text += heading("Node List", node_lines(view), color);
   text += heading(inactive ? "Full List of Resources" : "Active Resources",
                   resource_lines(view, {.show_inactive = inactive}), color);
+  if (health) {
+    text += heading("Resource Details",
+                    bullets(detail_lines(view.state, view.cluster.private_attributes)), color);
+  }
   if (full) {
     text += heading("Node Attributes", attribute_lines(view.state), color);
     text += heading("Migration Summary", migration_lines(view), color);

@@ -69,7 +69,8 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
 /// none if the node has no current state, or if ACLs hide a part of the CIB.
 void assess_health(StatusView& view, const cib_edit::Snapshot& at);
 
-/// `inactive`: with resources that run nowhere. `health`: with the health line, which pcs lacks.
+/// `inactive`: with resources that run nowhere. `health`: with the health line and the details,
+/// which pcs lacks.
 std::string status_text(const StatusView& view, bool full, bool color, bool inactive = true,
                         bool health = false);
 /// The part under "Cluster Summary:", as `cluster status` shows it.

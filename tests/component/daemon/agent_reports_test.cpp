@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The commands that show an agent's build, progress and error output.
+// The commands that show an agent's build, progress and error output, and mainstayd's failed start.
 #include <chrono>
+#include <csignal>
 #include <fstream>
 
 #include "tests/component/daemon/operator.h"
@@ -42,6 +43,22 @@ TEST_F(ReportingAgent, ShowsProgressThenErrorOutput) {
   const std::string sum = call("sha256sum " TEST_PLUGIN_DIR "/reporting.so").text.substr(0, 12);
   EXPECT_THAT(await("agent list", sum + "  reporting.so\n"),
               testing::ContainsRegex("ocf:test:Reporting .* 4.2 "));
+}
+
+TEST_F(Operator, StatusShowsWhyTheDaemonHasNotStarted) {
+  const auto stop = [this] {
+    daemon_.signal(SIGTERM);
+    daemon_.wait();
+  };
+  stop();
+  EXPECT_FALSE(daemon_.start({"--watchdog=" + path("missing")}));
+  if (daemon_.running()) {
+    daemon_.wait();
+  }
+  refuse("status", 1, "The last start of mainstayd failed: cannot open the watchdog device");
+  ASSERT_TRUE(daemon_.start());
+  stop();
+  EXPECT_THAT(run("status").text, Not(HasSubstr("watchdog")));
 }
 
 TEST_F(Operator, RunsOnlyCustomActions) {

@@ -57,6 +57,7 @@ class Service:
 
     def create_cluster(self):
         self.type("node1", "mainstay cluster setup field node1 node2 --start --wait=120")
+        self.type("node1", "mainstay property set self-healing=true")
         self.admin.configure_fencing(NODES)
 
     def set_up(self):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Lives with each guide's cluster while a client writes numbered records: routine work, crashes and a power loss.
+"""Lives with each guide's cluster while a client writes numbered records: routine work, a broken replication, crashes and a power loss.
 
 After routine work, the redundancy returns without a manual step, and no acknowledged record is lost. After a crash, `status` reports it,
 and the page's remedy restores the redundancy. Each step prints a line `DOWNTIME`. first_month_list.py defines the guides.
@@ -37,6 +37,10 @@ class Month:
                             ("rolling reboot", lambda: self.reboot(f"{reboot} --yes")),
                             ("stop and start", lambda: self.on_primary(stop, start))):
             self.step(title, work)
+        for breakage in self.guide.breakages:
+            self.step(f"replication broken by {breakage.title}", lambda: self.break_replication(breakage, switchover, reboot))
+        if self.guide.elects_with_all:
+            self.step("restart without the replica", lambda: self.restart_alone(restart))
         self.step("crash of the primary", lambda: self.crash(self.service.primary(), self.guide.resource), is_planned=False)
         if self.guide.has_replica:
             replica = self.guide.replica or self.guide.resource
@@ -68,6 +72,27 @@ class Month:
                        {"the primary": old, "the replica": other(old)}, expect=self.guide.replica_is_current)
         self.service.type(old, command)
         self.admin.claim(self.service.primary() != old, f"the service has left {old}")
+
+    def break_replication(self, breakage, switchover, reboot):
+        """The switchover follows immediately, so no regular monitor has reported the fault."""
+        primary = self.service.primary()
+        replica, refusal = other(primary), f"broken replica of .* on {other(primary)} .*{breakage.summary}"
+        self.service.type(replica, f"primary={primary}; {breakage.cause}")
+        for command in (switchover, f"{reboot} --yes", f"mainstay drill resource {self.guide.resource} --yes"):
+            self.service.type(primary, f"{command} 2>&1", code=1, expect=refusal)
+        self.service.type(primary, CHECK, code=1, expect=f"A replica of {self.guide.resource}-clone is broken")
+        self.service.type(primary, f"mainstay --plan node standby {primary} 2>&1", expect=refusal)
+        self.service.type(primary, "mainstay status", expect=f"{replica}: .*{breakage.summary}.*NOT fit for promotion")
+        self.service.type(replica, f"primary={primary}; {breakage.repair}")
+        self.service.await_redundancy()
+        self.switch_over(switchover)
+
+    def restart_alone(self, restart):
+        primary = self.service.primary()
+        self.service.type(primary, f"mainstay node standby {other(primary)} --wait")
+        self.service.type(primary, restart, code=1)
+        self.service.type_until(primary, "mainstay status", expect="has no primary, because its agent elects one only when all 2 instances")
+        self.service.type(primary, f"mainstay node unstandby {other(primary)}")
 
     def restart_daemons(self):
         primary = self.service.primary()
@@ -138,7 +163,7 @@ def with_hosts(guide):
     if guide.requires_kernel:
         hosts = pytest.mark.hosts(*NODES, debs=DEBS, kind=VirtualHost)
     else:
-        hosts = pytest.mark.hosts(*NODES, *sorted(set(guide.stores) - set(NODES)), CLIENT, debs=DEBS)
+        hosts = pytest.mark.hosts(*NODES, *sorted(set(guide.stores) - set(NODES)), CLIENT, debs=[*DEBS, *guide.debs])
     return pytest.param(guide, id=guide.name, marks=hosts)
 
 

@@ -5,6 +5,21 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True)
+class Breakage:
+    """The commands run on the replica."""
+    title: str
+    cause: str
+    repair: str
+    summary: str  # a pattern for the replica's details
+
+
+def firewall_rule(port):
+    """The replica keeps its connection, and only notices the loss of all packets after a minute."""
+    return Breakage("a firewall rule", f"iptables -I OUTPUT -p tcp --dport {port} -j DROP",
+                    f"iptables -D OUTPUT -p tcp --dport {port} -j DROP", "does not respond to this node")
+
+
+@dataclass(frozen=True)
 class Guide:
     name: str
     page: str             # see how_to.blocks()
@@ -21,12 +36,15 @@ class Guide:
     create: str = "true"  # creates the table; on the client, or with `requires_kernel` on the primary
     replicates: tuple = ()       # patterns in the output of "Check replication" when the replica is up to date
     replica_is_current: tuple = ()  # the same for "Check the replica before a switchover"
+    breakages: tuple = ()        # the ways in which the replication is broken
+    debs: tuple = ()             # further packages of mainstay
     refused: str = ""            # a command that the page describes as refused
     has_replica: bool = True
     replica: str = ""                   # the resource that crashes on the other node, if it is not `resource`
     requires_kernel: bool = False       # the nodes are emulated machines
     repairs_before_start: bool = False  # `rejoin` starts the cluster itself
     is_synchronous: bool = True         # a power loss loses no acknowledged record
+    elects_with_all: bool = False       # after a restart, there is no primary until all instances run
     may_diverge: bool = False           # the former primary may require the section "Recover from replication error 1236"
 
 
@@ -63,17 +81,35 @@ SQL = "mariadb --connect-timeout=1 -h 192.168.56.20 -u app -pAPP_PASSWORD -Nse"
 MARIADB = Guide(
     name="mariadb", page="mariadb", packages=("mariadb-server", "bc"), set_up=DATABASE_SECTIONS, resource="db", address="db-vip",
     replicates=(r"readable\s+: 1", r"^Rpl_semi_sync_master_clients\s+1$", r"^Rpl_semi_sync_master_status\s+ON$"),
-    replica_is_current=(r"Slave_IO_Running: Yes$", r"Slave_SQL_Running: Yes$", r"Seconds_Behind_Master: 0$"),
+    replica_is_current=(r"db on node[12]: has received all transactions of node[12]; fit for promotion",),
+    debs=("mainstay-agent-mariadb",),
+    breakages=(
+        firewall_rule(3306),
+        Breakage("a stopped I/O thread", "mariadb -e 'STOP SLAVE IO_THREAD'", "mariadb -e 'START SLAVE'", "is not connected to node[12]"),
+        Breakage("a duplicate key",
+                 "mariadb -e 'SET sql_log_bin = 0; CREATE TABLE shop.taken SELECT MAX(n) + 20 + seq AS n "
+                 "FROM shop.written, shop.seq_1_to_20 GROUP BY seq; INSERT INTO shop.written SELECT n FROM shop.taken' && "
+                 "until mariadb -e 'SHOW SLAVE STATUS\\G' | grep -q 'Errno: 1062'; do sleep 0.1; done",
+                 "mariadb -e 'SET sql_log_bin = 0; DELETE FROM shop.written WHERE n IN (SELECT n FROM shop.taken); DROP TABLE shop.taken; "
+                 "START SLAVE'", "has stopped applying transactions, after error 1062")),
     create=f"{SQL} 'CREATE TABLE shop.written (n INTEGER PRIMARY KEY)'",
     write=f'{SQL} "INSERT INTO shop.written VALUES ($n)"',
     read=f"{SQL} 'SELECT n FROM shop.written'",
     kill="kill -KILL $(cat /run/mysqld/mysqld.pid)",
-    rejoin="Rejoin a failed primary", may_diverge=True, refused="mainstay resource move db-clone --promoted")
+    rejoin="Rejoin a failed primary", may_diverge=True, elects_with_all=True, refused="mainstay resource move db-clone --promoted")
 
 REDIS_CLIENT = "REDISCLI_AUTH=REDIS_PASSWORD redis-cli -h 192.168.56.30"
+LOCAL_REDIS = "REDISCLI_AUTH=REDIS_PASSWORD redis-cli"
 REDIS = Guide(
     name="redis", page="redis", packages=("redis-server",), set_up=DATABASE_SECTIONS, resource="cache", address="cache-vip",
-    replicates=(r"master-cache", r"^slave0:.*state=online"), replica_is_current=(r"^slave0:.*state=online.*lag=[01]\s*$",),
+    replicates=(r"master-cache", r"^slave0:.*state=online"),
+    replica_is_current=(r"cache on node[12]: up to date with node[12]; fit for promotion",),
+    breakages=(
+        firewall_rule(6379),
+        Breakage("a wrong password", f"{LOCAL_REDIS} CONFIG SET masterauth wrong && {LOCAL_REDIS} CLIENT KILL TYPE master",
+                 f"{LOCAL_REDIS} CONFIG SET masterauth REDIS_PASSWORD", "the connection to node[12] is down"),
+        Breakage("a wrong port", f"{LOCAL_REDIS} REPLICAOF $primary 6380", f"{LOCAL_REDIS} REPLICAOF $primary 6379",
+                 "the connection to node[12] is down")),
     create=f"{REDIS_CLIENT} PING | grep PONG",
     # If a replica is connected, it must also acknowledge the write.
     write=f"printf 'SADD written %s\\nWAIT 1 500\\nINFO replication\\n' $n | {REDIS_CLIENT} --no-raw | awk "

@@ -86,6 +86,7 @@ TEST(CHeader, ActionInputHasTheSameLayout) {
   SAME_FIELD(progress);
   SAME_FIELD(is_cancelled);
   SAME_FIELD(script);
+  SAME_FIELD(set_detail);
 }
 
 TEST(CHeader, ActionOutputHasTheSameLayout) {

@@ -42,6 +42,19 @@ TEST(Serving, FollowsTheLatestResult) {
   EXPECT_EQ(serving_after({{.task = "start", .status = 2}}), Serving::stopped);
 }
 
+TEST(Serving, ABrokenReplicaDoesNotServe) {
+  const auto state_of = [](const char* task, const char* broken_on) {
+    const test::Element db = test::primitive("Db");
+    const test::Cib cib{.nodes = test::nodes(2),
+                        .resources = {test::clone("Db-clone", db).meta({{"promotable", "true"}})},
+                        .status = {test::node_state(1).history(db, {{.task = task}})}};
+    return serving_on(cib.document(), "node1", "Db-clone", {}, {{broken_on, "Db"}});
+  };
+  EXPECT_EQ(state_of("start", "node1"), Serving::stopped);
+  EXPECT_EQ(state_of("start", "node2"), Serving::unpromoted);
+  EXPECT_EQ(state_of("promote", "node1"), Serving::promoted);
+}
+
 TEST(Serving, EndsWhenAStopOrDemotionBegins) {
   const auto during = [](const char* node, model::Task task) {
     return serving_after({{.task = "promote"}}, {{{node, "Db"}, std::move(task)}});

@@ -5,8 +5,13 @@
 #include <gmock/gmock.h>
 
 #include "core/base/format.h"
+#include "core/model/agent_report.h"
+#include "core/operations/drill_plan.h"
+#include "core/operations/reboot_steps.h"
 #include "core/report/plan/change_plan.h"
+#include "core/report/status/agent_reports.h"
 #include "core/report/status/health_summary.h"
+#include "core/report/ui/views.h"
 #include "tests/unit/report/running_cluster.h"
 
 namespace mainstay::report {
@@ -17,8 +22,10 @@ using forecast::Obstacle;
 using testing::HasSubstr;
 using testing::Not;
 
-StatusView assessed(const test::Cib& cib, bool is_partial = false) {
+StatusView assessed(const test::Cib& cib, bool is_partial = false,
+                    const model::PrivateAttributes& reports = {}) {
   ipc::ClusterStatus cluster;
+  cluster.private_attributes = reports;
   cluster.connected = cluster.synced = cluster.view.quorate = true;
   const cib_edit::Snapshot at{.cib = cib.document(), .is_partial = is_partial};
   StatusView view = *make_status_view(at.cib, cluster, LocalTime{});
@@ -93,6 +100,86 @@ TEST(Health, AReplicaRequiresNoScoreIfItsAgentElectsOnDemand) {
   const char* const agent = "ocf:heartbeat:mariadb";
   EXPECT_FALSE(Replicated{.agent = agent}.is_degraded());
   EXPECT_TRUE((Replicated{.is_running = false, .agent = agent}.is_degraded()));
+}
+
+model::PrivateAttributes unfit_on(const std::string& node) {
+  const auto update =
+      model::to_attribute({model::AgentReport::Kind::details,
+                           "Db",
+                           {"fit_for_promotion=false", "summary=cut off", "lag=9"}});
+  return {{node, {{update.name, *update.value}}}};
+}
+
+TEST(Health, ACloneIsDegradedByABrokenReplica) {
+  const test::Cib cib = Replicated{.score = "5"}.cib();
+  const StatusView view = assessed(cib, false, unfit_on("node2"));
+  EXPECT_EQ(degradation_text(view.health.at("Db-clone")),
+            "has a broken replica on node2 (cut off)");
+  EXPECT_EQ(health_summary(view).level, HealthSummary::Level::warning);
+  EXPECT_EQ(detail_lines(view.state, view.cluster.private_attributes),
+            Strings{"Db on node2: cut off; NOT fit for promotion; lag=9"});
+  EXPECT_EQ(assessed(cib, false, unfit_on("node1")).health.at("Db-clone").condition(),
+            Condition::up);
+}
+
+TEST(Health, PlannedOperationsPromoteABrokenReplicaOnlyIfForced) {
+  using operations::Fault;
+  using operations::plan_drill;
+  const cib::Document cib = Replicated{.score = "5"}.cib().document();
+  const StatusView view = assessed(Replicated{.score = "5"}.cib());
+  const forecast::Situation cluster{
+      .cib = cib,
+      .state = view.state,
+      .broken = forecast::broken_replicas(view.state, unfit_on("node2"))};
+  const auto refusal = HasSubstr("broken replica of Db-clone on node2 (cut off) would be promoted");
+  EXPECT_THAT(plan_drill(cluster, {Fault::standby, "node1"}, true)->obstacle, refusal);
+  EXPECT_EQ(plan_drill(cluster, {Fault::standby, "node2"}, true)->obstacle, "");
+  EXPECT_EQ(plan_drill(cluster, {Fault::resource, "", "Db"}, true)->broken.size(), 1U);
+  const auto forced = plan_drill(cluster, {Fault::standby, "node1"}, true, true);
+  EXPECT_EQ(forced->obstacle, "");
+  EXPECT_EQ(forced->broken.size(), 1U);
+  EXPECT_THAT(operations::plan_reboot(cluster, {"node1"})->obstacle, refusal);
+  EXPECT_EQ(operations::plan_reboot(cluster, {.node = "node1", .is_forced = true})->obstacle, "");
+}
+
+TEST(Health, ADeadReplicaIsOneProblemWithItsConsequences) {
+  const test::Element db = test::primitive("Db", "ocf:pacemaker:Stateful");
+  const test::Element vip = test::primitive("VIP");
+  test::Cib cib = Replicated{.constraints = {test::colocation("c", "VIP", "Db-clone")
+                                                 .with({{"with-rsc-role", "Promoted"}})}}
+                      .cib();
+  cib.resources.push_back(vip);
+  cib.status = {
+      test::node_state(1)
+          .history(db, {test::operation_result("promote", 0, 0)})
+          .history(vip, {test::operation_result("start", 0, 0)})
+          .transient({{"master-Db", "10"}}),
+      test::node_state(2)
+          .history(db, {{.task = "start", .call = 1, .rc = 1}, {.task = "stop", .call = 2}})
+          .history(vip, {test::operation_result("monitor", 7, 7)})
+          .transient({{"fail-count-Db#start_0", "INFINITY"}})};
+  const Json problems = cluster_page({.cib = cib.document()}, assessed(cib))["problems"];
+  ASSERT_EQ(problems.size(), 1U) << problems;
+  EXPECT_EQ(problems[0]["title"], "Db has failed on node2, and does not run there");
+  EXPECT_THAT(problems[0]["consequences"].get<Strings>(),
+              testing::UnorderedElementsAre(HasSubstr("Db-clone runs only 1 of 2"),
+                                            HasSubstr("VIP cannot fail over")));
+  EXPECT_THAT(to_line(problems), Not(HasSubstr("mainstay ")));
+}
+
+TEST(Health, ADegradationWithoutAFaultIsExplainedOnThePage) {
+  const test::Cib cib = Replicated{.score = "-INFINITY"}.cib();
+  const Json problems = cluster_page({.cib = cib.document()}, assessed(cib))["problems"];
+  ASSERT_EQ(problems.size(), 1U) << problems;
+  EXPECT_THAT(to_line(problems[0]["details"]), HasSubstr("-INFINITY on node2"));
+  EXPECT_EQ(problems[0]["remedy"], "");
+}
+
+TEST(Health, AMissingWatchdogIsANotice) {
+  test::Cib cib = web({}, {{"#watchdog", "5"}});
+  cib.properties = {{"stonith-watchdog-timeout", "10s", "wait"}};
+  EXPECT_THAT(assessed(cib).cluster.notices,
+              testing::ElementsAre(HasSubstr("the watchdog of node1 is missing")));
 }
 
 TEST(Health, ACloneIsDegradedWithoutAnInstance) {

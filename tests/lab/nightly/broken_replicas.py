@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The details of a script agent on fenced nodes: status, metrics, checks of load balancers, and the operations that promote a replica."""
+
+import json
+
+import pytest
+
+from harness import files
+
+NODES = ("node1", "node2", "node3")
+AGENT = """#!/bin/sh
+if [ "$1" = monitor ]; then
+  [ -e /run/broken ] && fit=false || fit=true
+  printf 'mainstay-detail:%s\\n' "summary=<b>private</b> words" fit_for_promotion=$fit lag_seconds=1.5 >&2
+fi
+exec /usr/lib/ocf/resource.d/pacemaker/Stateful "$@"
+"""
+REFUSAL = r"broken replica of db-clone on node2 \(<b>private</b> words\) would be promoted"
+MOVE = "mainstay resource move db-clone {} --promoted 2>&1"
+CHECK = "curl -s -o /dev/null -w '%{{http_code}}' http://{}:9664/resources/db-clone/unpromoted"
+
+
+def set_up(lab, admin):
+    lab.boot_all()
+    for node in NODES:
+        files.write(lab.hosts[node].root, "/usr/lib/ocf/resource.d/site/Db", AGENT, 0o755)
+        admin.type(node, "systemctl start mainstay-metrics.socket")
+    admin.type("node1", f"mainstay cluster setup field {' '.join(NODES)} --start --wait=100")
+    admin.configure_fencing(NODES)
+    # With this interval, only the check of an operation notices a fault.
+    admin.type("node1", "mainstay resource create db ocf:site:Db op monitor interval=1h op monitor interval=2h role=Promoted "
+                        "promotable --wait && mainstay constraint location db-clone prefers node2=1")
+    admin.type("node1", f"{MOVE.format('node1')} || true")
+    admin.type_until("node1", "mainstay status", expect=("^Health: OK", r"Promoted: \[ node1 \]", "db on node2: .*; fit for promotion"))
+
+
+@pytest.mark.hosts(*NODES)
+def test_broken_replicas(lab, admin):
+    set_up(lab, admin)
+    admin.type("node1", CHECK.format("node2"), expect="200")
+
+    admin.chapter("Two moves at once notice the fault")
+    admin.type("node2", "touch /run/broken")
+    admin.type("node3", f"{MOVE.format('node2')} & ssh node1 '{MOVE.format('node2')}'; wait", expect=f"(?s){REFUSAL}.*{REFUSAL}")
+    for command in ("drill standby node1 --yes", "cluster rolling-reboot node1 --yes"):
+        admin.type("node3", f"mainstay {command} 2>&1", code=1, expect=REFUSAL)
+    admin.type("node3", "mainstay --plan resource restart db-clone 2>&1", expect="the restart may promote the broken replica")
+
+    admin.chapter("Every view shows the replica, also after restarts of mainstayd")
+    for node in ("", "node2", "node1"):
+        if node:
+            admin.type(node, "systemctl restart mainstayd")
+        admin.type("node3", "mainstay status wait 60")
+        admin.type_until("node3", "mainstay status --check", code=1, expect="A replica of db-clone is broken")
+        admin.type("node1", CHECK.format("node2"), expect="503")
+        admin.type_until("node1", CHECK.format("node3"), expect="200")
+    admin.type("node1", "curl -s http://node1:9664/metrics", expect=(
+        'mainstay_instance_fit_for_promotion{node="node2",resource="db"} 0', 'mainstay_resource_degraded{resource="db-clone"} 1',
+        r'mainstay_instance_detail{name="lag_seconds",node="node3",resource="db"} 1\.5'))
+    details = json.loads(admin.type("node1", "mainstay status --json").out)["details"]
+    common = {"resource": "db", "summary": "<b>private</b> words", "values": {"lag_seconds": "1.5"}}
+    expected = [{**common, "node": node, "fit_for_promotion": node != "node2"} for node in NODES]
+    assert sorted(details, key=lambda each: each["node"]) == expected
+
+    admin.chapter("ACLs hide the agent's text, and the reports of hidden resources")
+    admin.type("node1", "useradd -G haclient reader && useradd -G haclient stranger && mainstay acl role create all read xpath /cib && "
+                        "mainstay acl role create nodes read xpath //nodes && mainstay acl user create reader all && "
+                        "mainstay acl user create stranger nodes && mainstay acl enable")
+    admin.type("node1", "runuser -u reader -- mainstay status", expect="db on node2: NOT fit for promotion$", reject="private|lag_seconds")
+    query = "/usr/libexec/mainstay/crm/attrd_updater -Q -N node2 -n '#mainstay-details-db' 2>&1"
+    admin.type("node1", f"runuser -u reader -- {query}", expect="fit_for_promotion=false", reject="private")
+    admin.type("node1", f"runuser -u stranger -- {query}", code=None, reject="fit_for_promotion")
+
+    admin.chapter("A healthy replica may be promoted")
+    admin.type("node1", MOVE.format("node3"), expect="is promoted on node 'node3'")
+
+    admin.chapter("A forced drill fails, and a standby only warns")
+    admin.type("node1", "mainstay drill standby node3 --yes --force 2>&1", code=1, expect="acknowledged writes may be lost")
+    admin.type_until("node1", "mainstay status", expect=(r"Promoted: \[ node3 \]", "A replica of db-clone is broken"))
+    admin.type("node1", "mainstay node standby node3 --wait 2>&1", expect=f"Warning: the {REFUSAL}")
+    admin.type_until("node1", "mainstay status", expect=r"Promoted: \[ node2 \]", reject="broken")
