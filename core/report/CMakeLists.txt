@@ -11,5 +11,6 @@ mainstay_library(report
           status/history_xml.cpp status/interval_text.cpp status/mon_sections.cpp status/mon_text.cpp status/mon_xml.cpp
           status/node_text.cpp status/procedure_advice.cpp status/procedure_record.cpp status/resource_query.cpp status/resource_tree.cpp
           status/status_collectives.cpp status/status_json.cpp status/status_text.cpp status/status_view.cpp status/status_xml.cpp
-          ui/cluster_page.cpp ui/constraint_row.cpp ui/policy_page.cpp ui/problem_rows.cpp ui/resource_page.cpp xml_lines.cpp
+          ui/cluster_page.cpp ui/constraint_row.cpp ui/degradation_rows.cpp ui/policy_page.cpp ui/problem_rows.cpp ui/resource_page.cpp
+          xml_lines.cpp
   DEPENDS mainstay_forecast)

@@ -7,12 +7,14 @@ import { address } from './route.js';
 import { card, limited, marker } from './widgets.js';
 
 /** @param {Problem} problem */
-function problemItem({ severity, title, details, remedy, button, command, resource, node }) {
+function problemItem({ severity, title, details, consequences, remedy, button, command, resource, node }) {
   const subject = resource || node;
   return h('li', { key: title }, marker(severity),
     h('div', {},
       h('h3', {}, subject ? h('a', { href: address(resource ? 'resource' : 'node', subject) }, title) : title),
       limited(title, details, 6, (shown) => shown.map((line) => h('p', {}, line))),
+      consequences.length > 0 && limited(`${title}: consequences`, consequences, 6,
+        (shown) => shown.map((line) => h('p', { class: 'consequence' }, line))),
       remedy && h('p', { class: 'quiet' }, remedy)),
     button && changeButton(button, subject ? `${button}: ${subject}` : button, command));
 }

@@ -46,9 +46,10 @@ function cellsOf({ row, depth, members, isOpen }) {
 
 /**
  * A group or clone is folded, unless a member has a problem or is the only reason why it matches.
- * @param {ResourceRow[]} rows @param {(row: ResourceRow) => boolean} [isMatch] @returns {Content}
+ * @param {ResourceRow[]} rows @param {(row: ResourceRow) => boolean} [isMatch] @param {number} [limit] of the rows that are shown at first
+ * @returns {Content}
  */
-export function resourceTable(rows, isMatch = () => true) {
+export function resourceTable(rows, isMatch = () => true, limit = 40) {
   if (toggledAt !== location.hash) {
     toggledAt = location.hash;
     toggled.clear();
@@ -69,6 +70,6 @@ export function resourceTable(rows, isMatch = () => true) {
   };
   const lines = (children.get('') || []).sort((a, b) => b.urgency - a.urgency || compare(a.id, b.id))
     .flatMap((row) => linesOf(row, 0, false));
-  return lines.length === 0 ? empty('No matching resources.') : limited('resources', lines, 40, (shown) =>
+  return lines.length === 0 ? empty('No matching resources.') : limited('resources', lines, limit, (shown) =>
     table(['Resource', 'State', 'Nodes', 'Agent', 'Details'], shown.map((line) => ({ key: line.row.id, cells: cellsOf(line) })), 'resources'));
 }

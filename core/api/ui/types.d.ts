@@ -13,7 +13,8 @@ interface Cluster {
   resources: ResourceRow[];
 }
 interface Problem {
-  severity: Severity; title: string; details: string[]; remedy: string; button: string; command: string[]; resource: string; node: string;
+  severity: Severity; title: string; details: string[]; consequences: string[]; remedy: string; button: string; command: string[];
+  resource: string; node: string;
 }
 interface NodeRow {
   kind: 'cluster' | 'remote' | 'guest';
@@ -38,6 +39,7 @@ interface ResourcePage {
   placement: { id: string; nodes: Record<string, Badge & { fail_count: string }> }[];
   /** By node; null unless the resource is, or is in, a promotable clone. */
   replication: Record<string, { score: string; attributes: Values }> | null;
+  details: { resource: string; node: string; summary: string; fit: boolean | null; values: Values }[];
   explanations: Explanation[]; graph: Graph; constraints: Constraint[];
   parameters: Settings; meta: Settings; meta_options: Parameter[]; operations: Operation[]; operation_options: Parameter[];
 }

@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// The overview: problems, actions in progress, nodes and recent incidents.
+// The overview: problems, actions in progress, services, nodes and recent incidents.
 
 import { changeButton } from './change.js';
 import { h } from './dom.js';
 import { counted } from './format.js';
 import { incidentList } from './incidents.js';
 import { problemsCard } from './problems.js';
+import { resourceTable } from './resource-table.js';
 import { address } from './route.js';
 import { badge, card, heading, limited, link, table, tag } from './widgets.js';
 
 /** @param {string} label @param {string | number} value @param {string} href @param {string} [tone] if it is not 0 */
 const figure = (label, value, href, tone) => h('a', { class: tone && value ? `figure ${tone}` : 'figure', href }, h('strong', {}, value), label);
+
+/** @param {ResourceRow} row */
+const isService = (row) => !row.device;
 
 /** @param {NodeRow[]} nodes */
 function nodeTable(nodes) {
@@ -41,6 +45,8 @@ export function overview(cluster) {
     problemsCard(cluster.problems),
     actions.length > 0 && card('Actions in progress',
       limited('actions', actions, 6, (shown) => h('ul', { class: 'lines' }, shown.map((text) => h('li', {}, text))))),
+    cluster.resources.some(isService) && card('Services', resourceTable(cluster.resources, isService, 10),
+      h('a', { href: '#resources' }, 'All resources')),
     h('div', { class: 'pair', key: 'pair' },
       card('Nodes', nodeTable(nodes)),
       card('Recent incidents', incidentList({}, 4), h('a', { href: '#timeline' }, 'Open the timeline'))),

@@ -46,6 +46,17 @@ function replicationTable(cluster, row, replication) {
   })));
 }
 
+/** @param {ResourcePage['details']} details */
+function detailsTable(details) {
+  const fitness = (/** @type {boolean | null} */ fit) =>
+    fit !== null && badge(fit ? { text: 'fit for promotion', severity: 'ok' } : { text: 'broken replica', severity: 'warning' });
+  return limited('details', details, 32, (shown) => table(['Node', 'Resource', 'State', 'Values'], shown.map((each) => ({
+    key: `${each.resource} ${each.node}`,
+    cells: [link('node', each.node), each.resource, [fitness(each.fit), h('p', {}, each.summary)],
+      Object.entries(each.values).map((pair) => h('div', {}, h('code', {}, pair.join(' = '))))],
+  }))));
+}
+
 /** @param {Explanation} explanation */
 function explanationItem({ resource: id, decision, promotion_score: promotion, causes, nodes }) {
   const scores = nodes.map(({ node, allowed, score, condition, reasons }) =>
@@ -61,6 +72,7 @@ function statusPanel(cluster, row, page) {
   const ids = [row.id, ...page.placement.map(({ id }) => id)];
   return [
     problemsCard(cluster.problems.filter((problem) => ids.includes(problem.resource))),
+    page.details.length > 0 && card('Details from the agent', detailsTable(page.details)),
     page.replication && card('Replication', replicationTable(cluster, row, page.replication)),
     h('div', { class: 'pair', key: 'pair' },
       card('State on each node', placementTable(cluster, page.placement)), card('Monitor latency', latencyPlots(row.id))),

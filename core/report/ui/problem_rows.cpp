@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The list of problems on the overview page.
 #include <algorithm>
+#include <iterator>
+#include <set>
 #include <tuple>
 
 #include "core/base/format.h"
@@ -12,47 +14,18 @@
 #include "core/report/status/fencing_text.h"
 #include "core/report/status/healing_text.h"
 #include "core/report/ui/parts.h"
+#include "core/report/ui/problem_row.h"
 #include "core/scheduler/schedule.h"
 
 namespace mainstay::report {
 namespace {
 
-struct ProblemRow {
-  std::string severity;
-  std::string title;
-  Strings details = {};
-  std::string remedy = {};
-  std::string button = {};  ///< the label of `command`
-  Strings command = {};
-  std::string resource = {};
-  std::string node = {};
-};
-using ProblemRows = std::vector<ProblemRow>;
-
-/// Only harmless remedies become buttons. Disabling fencing or overriding quorum must be typed.
+/// Failures and degraded services have their own rows.
 void add_advice_rows(const StatusView& view, ProblemRows& rows) {
-  const std::map<std::string, std::string> buttons = {
-      {"maintenance-mode=false", "End maintenance"},
-      {"stop-all-resources=false", "Start resources"},
-      {"--all", "End standby"}};
   for (const Advice& each : advice(view)) {
-    if (each.command.size() > 1 && each.command[1] == "cleanup") {
-      continue;  // Failures have their own rows.
+    if (!each.is_degradation && (each.command.size() < 2 || each.command[1] != "cleanup")) {
+      rows.push_back(advice_row(view, each));
     }
-    const std::string text = each.sentence();
-    const std::size_t end = text.find(". ");
-    const char* const severity = each.raises_level ? "warning" : "info";
-    ProblemRow row{.severity = view.cluster.view.quorate ? severity : "critical",
-                   .title = text.substr(0, end),
-                   .resource = each.resource};
-    if (const auto button = buttons.find(each.command.empty() ? "" : each.command.back());
-        button != buttons.end()) {
-      row.button = button->second;
-      row.command = each.command;
-    } else if (end != std::string::npos) {
-      row.remedy = text.substr(end + 2);
-    }
-    rows.push_back(std::move(row));
   }
 }
 
@@ -62,7 +35,8 @@ void add_node_rows(const model::NodeState& node, const forecast::FencingForecast
     rows.push_back({.severity = severity,
                     .title = node.name + condition,
                     .details = {detail},
-                    .node = node.name});
+                    .node = node.name,
+                    .is_cause = !node.online || node.unclean});
     return &rows.back();
   };
   const auto offer = [&](ProblemRow* row, const char* button, const char* verb) {
@@ -158,11 +132,42 @@ std::map<int, RootCause> root_causes(const StatusView& view, const ResourceTree&
   return roots;
 }
 
-void offer_cleanup(ProblemRow& row, const Strings& failures) {
+/// The next steps of self-healing move from the notices to the row.
+void offer_cleanup(const StatusView& view, ProblemRow& row, const Strings& failures) {
   row.details.insert(row.details.begin(), failures.begin(), failures.end());
   row.remedy = "Fix the cause, then clean up to reset the fail count.";
+  for (const healing::Site& site : view.healing) {
+    if (site.resource.substr(0, site.resource.find(':')) != row.resource) {
+      continue;
+    }
+    std::ranges::move(healing_lines(view.state, site), std::back_inserter(row.details));
+    if (site.next && !site.is_deferred()) {
+      row.remedy = "No cleanup is required, because self-healing is enabled.";
+    }
+  }
   row.button = "Clean up";
   row.command = {"resource", "cleanup", row.resource};
+}
+
+/// The online nodes on which the resource has failed and does not run, if that degrades its
+/// service.
+Strings nodes_lost_by_failure(const StatusView& view, const ResourceTree& tree, int entry) {
+  const auto is_degraded = [&](int index) {
+    const auto service = view.health.find(tree.at(index).id);
+    return service != view.health.end() &&
+           service->second.condition() == forecast::Condition::degraded;
+  };
+  std::set<std::string> names;
+  if (is_degraded(entry) || is_degraded(tree.top_of(entry))) {
+    for (const model::FailedOperation& failed : view.state.failed_operations) {
+      const model::NodeState& node = view.state.nodes[scheduler::at(failed.node)];
+      if (tree.entry_of[scheduler::at(failed.resource)] == entry && node.online &&
+          std::ranges::count(tree.at(entry).nodes, node.name) == 0) {
+        names.insert(node.name);
+      }
+    }
+  }
+  return {names.begin(), names.end()};
 }
 
 void add_resource_rows(const StatusView& view, const ResourceTree& tree, ProblemRows& rows) {
@@ -174,12 +179,13 @@ void add_resource_rows(const StatusView& view, const ResourceTree& tree, Problem
     ProblemRow row{.severity = entry.is_device ? "warning" : "critical",
                    .title = entry.id + " is " + (is_plain ? "down" : run_state_text(entry.state)),
                    .details = {cause.text},
-                   .resource = entry.id};
+                   .resource = entry.id,
+                   .is_cause = true};
     if (!cause.dependents.empty()) {
       row.details.push_back("This also keeps " + listed_names(cause.dependents) + " down.");
     }
     if (const auto failed = failures.extract(index)) {
-      offer_cleanup(row, failed.mapped());
+      offer_cleanup(view, row, failed.mapped());
     } else if (!entry.is_enabled) {
       row.button = "Enable";
       row.command = {"resource", "enable", entry.id};
@@ -190,8 +196,14 @@ void add_resource_rows(const StatusView& view, const ResourceTree& tree, Problem
   }
   for (const auto& [index, lines] : failures) {
     const std::string& id = tree.at(index).id;
-    rows.push_back({.severity = "warning", .title = id + " failed earlier", .resource = id});
-    offer_cleanup(rows.back(), lines);
+    const Strings lost = nodes_lost_by_failure(view, tree, index);
+    rows.push_back({.severity = "warning",
+                    .title = lost.empty() ? id + " failed earlier"
+                                          : formatted("{} has failed on {}, and does not run there",
+                                                      id, listed_names(lost)),
+                    .resource = id,
+                    .is_cause = !lost.empty()});
+    offer_cleanup(view, rows.back(), lines);
   }
 }
 
@@ -218,6 +230,27 @@ void add_unmanaged_row(const StatusView& view, const ResourceTree& tree, Problem
 
 }  // namespace
 
+/// Only harmless remedies become buttons. Disabling fencing or overriding quorum must be typed.
+ProblemRow advice_row(const StatusView& view, const Advice& advice) {
+  const std::map<std::string, std::string> buttons = {
+      {"property set maintenance-mode=false", "End maintenance"},
+      {"property set stop-all-resources=false", "Start resources"},
+      {"node unstandby --all", "End standby"}};
+  const std::string text = advice.sentence();
+  const std::size_t end = text.find(". ");
+  const char* const severity = advice.raises_level ? "warning" : "info";
+  ProblemRow row{.severity = view.cluster.view.quorate ? severity : "critical",
+                 .title = text.substr(0, end),
+                 .resource = advice.resource};
+  if (const auto button = buttons.find(join(advice.command, " ")); button != buttons.end()) {
+    row.button = button->second;
+    row.command = advice.command;
+  } else if (end != std::string::npos) {
+    row.remedy = text.substr(end + 2);
+  }
+  return row;
+}
+
 Json problem_rows(const StatusView& view, const ResourceTree& tree,
                   const FencingForecasts& forecasts) {
   ProblemRows rows;
@@ -229,6 +262,7 @@ Json problem_rows(const StatusView& view, const ResourceTree& tree,
       }
     }
     add_resource_rows(view, tree, rows);
+    add_degraded_services(view, tree, rows);
     add_unmanaged_row(view, tree, rows);
   }
   if (const Strings failed = failed_fencings(view.cluster.past_fencings); !failed.empty()) {
@@ -241,8 +275,14 @@ Json problem_rows(const StatusView& view, const ResourceTree& tree,
   if (!view.cluster.blocked.empty() && std::ranges::none_of(rows, is_critical)) {
     rows.push_back({"warning", "Actions are blocked", view.cluster.blocked});
   }
-  if (!view.cluster.notices.empty()) {
-    rows.push_back({"info", "Notices", view.cluster.notices});
+  Strings notices = view.cluster.notices;
+  std::erase_if(notices, [&rows](const std::string& notice) {
+    return std::ranges::any_of(rows, [&notice](const ProblemRow& row) {
+      return std::ranges::count(row.details, notice) > 0;
+    });
+  });
+  if (!notices.empty()) {
+    rows.push_back({"info", "Notices", notices});
   }
   std::stable_partition(rows.begin(), rows.end(), is_critical);
   Json json = Json::array();
@@ -250,6 +290,7 @@ Json problem_rows(const StatusView& view, const ResourceTree& tree,
     json.push_back({{"severity", row.severity},
                     {"title", row.title},
                     {"details", row.details},
+                    {"consequences", row.consequences},
                     {"remedy", row.remedy},
                     {"button", row.button},
                     {"command", row.command},

@@ -7,6 +7,7 @@
 
 #include "core/base/secrets.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/forecast/replicas.h"
 #include "core/report/plan/dependencies.h"
 #include "core/report/plan/explain.h"
 #include "core/report/plan/score_text.h"
@@ -87,6 +88,25 @@ Json replication_rows(const model::ClusterState& state, const ResourceTree& tree
   return nodes;
 }
 
+Json detail_rows(const StatusView& view, const ResourceTree& tree, int index) {
+  std::vector<int> primitives;
+  add_primitive_entries(tree, index, primitives);
+  Json rows = Json::array();
+  for (const auto& [instance, node, details] :
+       forecast::details_of(view.state, view.cluster.private_attributes)) {
+    const model::Resource& resource = view.state.resource(instance);
+    if (std::ranges::count(primitives, tree.entry_of[scheduler::at(instance)]) > 0) {
+      const bool is_judged = details.is_fit && forecast::is_replica(view.state, resource);
+      rows.push_back({{"resource", resource.name_in_history()},
+                      {"node", node},
+                      {"summary", details.summary},
+                      {"fit", is_judged ? Json(*details.is_fit) : Json()},
+                      {"values", details.values}});
+    }
+  }
+  return rows;
+}
+
 Json operation_rows(const pugi::xml_node& element) {
   Json rows = Json::array();
   for (const pugi::xml_node op : element.child("operations").children("op")) {
@@ -151,6 +171,7 @@ Result<Json> resource_page(const cib_edit::Snapshot& at, const StatusView& view,
   return Json{
       {"placement", placement_rows(view.state, tree, index)},
       {"replication", replication_rows(view.state, tree, tree.top_of(index))},
+      {"details", detail_rows(view, tree, index)},
       {"explanations", explained ? parse_json(explanation_json(*explained)) : Json::array()},
       {"graph", parse_json(*graph)},
       {"parameters", settings_of(element, "instance_attributes")},

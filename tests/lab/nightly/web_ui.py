@@ -281,8 +281,13 @@ def test_a_database_is_healthy_degraded_or_failed(page):
     (primary,), replicas = page.nodes_of("pgsql", "Promoted"), page.nodes_of("pgsql", "Unpromoted")
     try:
         show("healthy", ".health.ok", "running")
+        page.go("overview")
+        assert primary in page.text(".resources")
         set_scores(replicas, "-INFINITY")
         show("degraded", ".health.warning", "cannot fail over")
+        page.go("overview")
+        page.wait_text("pgsql-clone cannot fail over", "The promotion scores are", selector=".problems")
+        assert page.driver.execute_script("return document.querySelectorAll('.problems li').length") == 1
         page.cli(f"resource ban pgsql-clone {primary} --promoted")
         show("failed", ".health.critical", "pgsql-clone is not promoted")
     finally:
@@ -290,6 +295,21 @@ def test_a_database_is_healthy_degraded_or_failed(page):
         set_scores(replicas, 5)
         page.resize(1440, 900)
     page.wait_text("running", selector=".health.ok")
+
+
+def test_a_broken_replica_is_shown_with_its_details(page):
+    """The private attribute stands for an agent's report. broken_replicas.py tests the way from the agent to it."""
+    replica = page.nodes_of("pgsql", "Unpromoted")[0]
+    update = f"/usr/libexec/mainstay/crm/attrd_updater -p -N {replica} -n '#mainstay-details-pgsql'"
+    page.admin.type("node1", rf"{update} -U 'fit_for_promotion=false\nsummary={MARKUP}\nlag_seconds=12'")
+    try:
+        page.go("overview")
+        page.wait_text(f"The replica of pgsql-clone on {replica} is broken", MARKUP, selector=".problems")
+        page.go("resource/pgsql-clone")
+        page.wait_text("Details from the agent", "broken replica", "lag_seconds = 12")
+        page.look("broken-replica")
+    finally:
+        page.admin.type("node1", f"{update} -D")
 
 
 def test_a_form_does_not_overwrite_a_change_that_it_has_not_shown(page):
