@@ -95,7 +95,7 @@ LocalActivity Controller::State::local_activity() const {
   const model::PrivateAttributes& reports = node_.attributes().private_values();
   for (const auto& [node, attributes] : reports) {
     for (const auto& [resource, details] : model::details_on(reports, node)) {
-      if (details.is_fit == false) {
+      if (details.is_unfit()) {
         local.broken.emplace(node, resource);
       }
     }

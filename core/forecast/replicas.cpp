@@ -17,7 +17,7 @@ namespace {
 bool has_unfit_instance(const model::PrivateAttributes& reports) {
   return std::ranges::any_of(reports, [&reports](const auto& node) {
     return std::ranges::any_of(model::details_on(reports, node.first),
-                               [](const auto& each) { return each.second.is_fit == false; });
+                               [](const auto& each) { return each.second.is_unfit(); });
   });
 }
 
@@ -60,7 +60,7 @@ BrokenReplicas broken_replicas(const model::ClusterState& state,
   Providers providers = providers_of(state);
   for (const auto& [index, node, details] : details_of(state, reports)) {
     const std::string& clone = state.resource(state.top_of(index)).base;
-    if (details.is_fit == false && is_replica(state, state.resource(index)) &&
+    if (details.is_unfit() && is_replica(state, state.resource(index)) &&
         !providers[{clone, true}].empty()) {
       broken.push_back({clone, node, details.summary});
     }

@@ -27,6 +27,7 @@ struct AgentDetails {
   /// value is made printable and is shortened. The pair is ignored if it exceeds kMaxValues, or if
   /// its name has other characters than a-z, 0-9 and '_'.
   void set(std::string_view name, std::string_view value);
+  bool is_unfit() const { return !is_fit.value_or(true); }
   /// "NAME=VALUE" for each pair; empty if there is none.
   std::vector<std::string> lines() const;
 };

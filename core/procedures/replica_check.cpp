@@ -5,6 +5,8 @@
 #include <iterator>
 #include <set>
 
+#include <pugixml.hpp>
+
 #include "core/base/format.h"
 #include "core/cib_edit/history.h"
 #include "core/scheduler/read/reader.h"

@@ -10,7 +10,7 @@
 
 #include "plugins/shared/partial/socket.h"
 
-struct st_mysql;
+struct st_mysql;  // NOLINT(readability-identifier-naming): the name of libmariadb
 
 namespace mainstay::mysql {
 

@@ -39,7 +39,7 @@ std::optional<std::string> setting(Session& server, const char* name) {
 Verdict compare_with_primary(const agent::ActionContext& context, Session& local, Fields own,
                              const partial::TimeLimit& limit) {
   const std::string& name = own["master_host"];
-  const Verdict uncompared{true, formatted("connected to {}, whose offset is not readable", name)};
+  Verdict uncompared{true, formatted("connected to {}, whose offset is not readable", name)};
   const std::string link = local.call({"CLIENT", "LIST", "TYPE", "master"}).value_or("");
   const std::string_view address = client_field(link, "addr");
   if (address.empty()) {
