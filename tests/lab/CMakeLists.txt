@@ -23,7 +23,7 @@ set(gate night_safety night_runtime_guarantees night_runtime_rules night_fencing
 
 # These depend on timing, or need both processor cores, as emulated machines do.
 set(alone "fast_failover|switchover_benchmark|nfs|shell_agents|script_events|watchdog|power_cuts|ordinary_life|remote_connections|soak"
-  "fault_injection_.*|generated_parity_.*|first_month_drbd|storage_.*")
+  "virtual_machines|fault_injection_.*|generated_parity_.*|first_month_drbd|storage_.*")
 list(JOIN alone "|" alone)
 
 # The random tests: their minutes, the step between their seeds, and the size of one run.
@@ -105,7 +105,8 @@ set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY 
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
-  night_load_balancer night_quorum_votes night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
+  night_load_balancer night_quorum_votes night_virtual_machines
+  night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
   night_first_month_haproxy night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
 
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.

@@ -68,11 +68,14 @@ class VirtualHost(Host):
         files.write(self.root, "/etc/systemd/system/lab-network.service", NETWORK_UNIT.format(commands=commands))
         files.link(self.root, "/etc/systemd/system/multi-user.target.wants/lab-network.service", "../lab-network.service")
 
+    def make_image(self, path):
+        call("mke2fs", "-q", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", self.root, path, "3G", timeout=600)
+
     def start_boot(self):
         if self.pid is not None:
             raise LabError(f"{self.name} is already running")
         if not os.path.exists(self._image):
-            call("mke2fs", "-q", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", self.root, self._image, "3G", timeout=600)
+            self.make_image(self._image)
         devices = []
         for disk in (self._image, *self.disks):
             devices += ["-drive", f"file={disk},format=raw,if=virtio,cache=unsafe,file.locking=off"]

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The services of the partial plugins that shell_agent_list.py lacks."""
 
+from harness import libvirt_hosts
 from nightly.shell_agent_list import Agent
 
 PLUGIN_PACKAGES = ("mainstay-agent-postgresql", "mainstay-agent-mariadb", "mainstay-agent-libvirt")
 
-# The guest has no disk and halts in its firmware. A container permits none of libvirt's confinements.
-VIRTUAL_DOMAIN = Agent("VirtualDomain", ("libvirt-daemon-system", "libvirt-clients", "qemu-system-x86"),
+# The guest has no disk and halts in its firmware.
+VIRTUAL_DOMAIN = Agent("VirtualDomain", libvirt_hosts.PACKAGES,
                        "config=/etc/guest.xml hypervisor=qemu:///system force_stop=true", "/run/libvirt/qemu/guest.pid",
                        alive="virsh domstate guest | grep -q running", prepare="""
 cat >/etc/guest.xml <<EOF
@@ -18,15 +19,7 @@ cat >/etc/guest.xml <<EOF
   <devices><controller type='usb' model='none'/><memballoon model='none'/></devices>
 </domain>
 EOF
-cat >/etc/libvirt/qemu.conf <<EOF
-user = "root"
-group = "root"
-namespaces = []
-cgroup_controllers = []
-security_driver = "none"
-remember_owner = 0
-EOF
-systemctl start virtlogd.socket libvirtd && virsh capabilities >/dev/null""")
+""" + libvirt_hosts.START_LIBVIRT)
 
 # Two resources of one virtual machine mirror each other over loopback: the cluster manages `data`, and `peer` is its peer.
 DRBD_DISKS = 2
