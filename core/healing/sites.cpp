@@ -317,15 +317,16 @@ class SiteSearch {
     if (!resource.clears_own_failures()) {
       return;
     }
-    const bool is_recovered = !is_unrecovered(trace, site.results);
-    if (active == nullptr && lacks_node(subject)) {
-      // The supervisor of remote nodes retries their connections, but not those of guests.
-      const bool is_supervised = resource.is_remote && resource.container_index < 0;
-      if (!is_supervised && (is_recovered || !is_excluded(site.instance, site.node))) {
-        plan_retry(site, subject);
-      }
-    } else if (is_recovered && !state_.node(site.node).attributes.contains(
-                                   model::outage_attribute(site.resource))) {
+    const bool is_missing = active == nullptr && lacks_node(subject);
+    if (is_missing && resource.is_remote && resource.container_index < 0) {
+      return;  // The supervisor of remote nodes retries their connections, but not those of guests.
+    }
+    // On an excluded node, a retry could only find and stop a service that is being repaired.
+    if (is_missing && !is_excluded(site.instance, site.node)) {
+      plan_retry(site, subject);
+    } else if (!is_unrecovered(trace, site.results) &&
+               !state_.node(site.node).attributes.contains(
+                   model::outage_attribute(site.resource))) {
       site.next = Kind::clear;
       site.due = rounded_up(stable_since(subject, site.node) + kStablePeriod);
     }
