@@ -51,10 +51,11 @@
     <pointer-type-def type-id='type-id-62' size-in-bits='64' id='type-id-63'/>
     <pointer-type-def type-id='type-id-64' size-in-bits='64' id='type-id-65'/>
     <pointer-type-def type-id='type-id-66' size-in-bits='64' id='type-id-67'/>
-    <type-decl name='void' id='type-id-60'/>
+    <pointer-type-def type-id='type-id-68' size-in-bits='64' id='type-id-69'/>
+    <type-decl name='void' id='type-id-62'/>
     <namespace-decl name='mainstay'>
       <namespace-decl name='agent'>
-        <enum-decl name='LogSeverity' id='type-id-68'>
+        <enum-decl name='LogSeverity' id='type-id-70'>
           <underlying-type type-id='type-id-15'/>
           <enumerator name='error' value='3'/>
           <enumerator name='warning' value='4'/>
@@ -62,7 +63,7 @@
           <enumerator name='info' value='6'/>
           <enumerator name='debug' value='7'/>
         </enum-decl>
-        <enum-decl name='OcfExitCode' id='type-id-69'>
+        <enum-decl name='OcfExitCode' id='type-id-71'>
           <underlying-type type-id='type-id-15'/>
           <enumerator name='declined' value='-1'/>
           <enumerator name='success' value='0'/>
@@ -78,7 +79,7 @@
           <enumerator name='degraded' value='190'/>
           <enumerator name='degraded_promoted' value='191'/>
         </enum-decl>
-        <enum-decl name='ParameterType' id='type-id-70'>
+        <enum-decl name='ParameterType' id='type-id-72'>
           <underlying-type type-id='type-id-15'/>
           <enumerator name='string' value='0'/>
           <enumerator name='integer' value='1'/>
@@ -119,7 +120,7 @@
             <var-decl name='replaced_with' type-id='type-id-18' visibility='default'/>
           </data-member>
           <data-member access='public' layout-offset-in-bits='320'>
-            <var-decl name='type' type-id='type-id-70' visibility='default'/>
+            <var-decl name='type' type-id='type-id-72' visibility='default'/>
           </data-member>
           <data-member access='public' layout-offset-in-bits='352'>
             <var-decl name='required' type-id='type-id-1' visibility='default'/>
@@ -146,7 +147,7 @@
           </data-member>
         </class-decl>
         <namespace-decl name='abi'>
-          <class-decl name='ActionInput' size-in-bits='1216' is-struct='yes' visibility='default' id='type-id-28'>
+          <class-decl name='ActionInput' size-in-bits='1280' is-struct='yes' visibility='default' id='type-id-28'>
             <data-member access='public' layout-offset-in-bits='0'>
               <var-decl name='size' type-id='type-id-13' visibility='default'/>
             </data-member>
@@ -193,13 +194,13 @@
               <var-decl name='state_directory' type-id='type-id-18' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='832'>
-              <var-decl name='host' type-id='type-id-61' visibility='default'/>
+              <var-decl name='host' type-id='type-id-63' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='896'>
-              <var-decl name='log' type-id='type-id-53' visibility='default'/>
+              <var-decl name='log' type-id='type-id-55' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='960'>
-              <var-decl name='set_attribute' type-id='type-id-49' visibility='default'/>
+              <var-decl name='set_attribute' type-id='type-id-51' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='1024'>
               <var-decl name='progress' type-id='type-id-47' visibility='default'/>
@@ -209,6 +210,9 @@
             </data-member>
             <data-member access='public' layout-offset-in-bits='1152'>
               <var-decl name='script' type-id='type-id-18' visibility='default'/>
+            </data-member>
+            <data-member access='public' layout-offset-in-bits='1216'>
+              <var-decl name='set_detail' type-id='type-id-49' visibility='default'/>
             </data-member>
           </class-decl>
           <class-decl name='ActionOutput' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-40'>
@@ -280,19 +284,19 @@
               <var-decl name='action_size' type-id='type-id-14' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='832'>
-              <var-decl name='create' type-id='type-id-63' visibility='default'/>
+              <var-decl name='create' type-id='type-id-65' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='896'>
               <var-decl name='destroy' type-id='type-id-45' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='960'>
-              <var-decl name='run' type-id='type-id-51' visibility='default'/>
+              <var-decl name='run' type-id='type-id-53' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='1024'>
-              <var-decl name='list_types' type-id='type-id-55' visibility='default'/>
+              <var-decl name='list_types' type-id='type-id-57' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='1088'>
-              <var-decl name='watch' type-id='type-id-65' visibility='default'/>
+              <var-decl name='watch' type-id='type-id-67' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='1152'>
               <var-decl name='unwatch' type-id='type-id-45' visibility='default'/>
@@ -316,7 +320,7 @@
               <var-decl name='translation_size' type-id='type-id-14' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='1536'>
-              <var-decl name='try_list_types' type-id='type-id-57' visibility='default'/>
+              <var-decl name='try_list_types' type-id='type-id-59' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='1600'>
               <var-decl name='partial' type-id='type-id-14' visibility='default'/>
@@ -336,7 +340,7 @@
               <var-decl name='reserved' type-id='type-id-13' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='64'>
-              <var-decl name='watch' type-id='type-id-61' visibility='default'/>
+              <var-decl name='watch' type-id='type-id-63' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='128'>
               <var-decl name='changed' type-id='type-id-45' visibility='default'/>
@@ -345,86 +349,92 @@
               <var-decl name='lost' type-id='type-id-47' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='256'>
-              <var-decl name='loop' type-id='type-id-61' visibility='default'/>
+              <var-decl name='loop' type-id='type-id-63' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='320'>
-              <var-decl name='add_descriptor' type-id='type-id-67' visibility='default'/>
+              <var-decl name='add_descriptor' type-id='type-id-69' visibility='default'/>
             </data-member>
             <data-member access='public' layout-offset-in-bits='384'>
-              <var-decl name='remove_descriptor' type-id='type-id-59' visibility='default'/>
+              <var-decl name='remove_descriptor' type-id='type-id-61' visibility='default'/>
             </data-member>
           </class-decl>
         </namespace-decl>
       </namespace-decl>
     </namespace-decl>
     <var-decl name='agent_table' type-id='type-id-36' mangled-name='agent_table' visibility='default' elf-symbol-id='agent_table'/>
-    <var-decl name='agent_exit_code' type-id='type-id-69' mangled-name='agent_exit_code' visibility='default' elf-symbol-id='agent_exit_code'/>
-    <var-decl name='agent_log_severity' type-id='type-id-68' mangled-name='agent_log_severity' visibility='default' elf-symbol-id='agent_log_severity'/>
+    <var-decl name='agent_exit_code' type-id='type-id-71' mangled-name='agent_exit_code' visibility='default' elf-symbol-id='agent_exit_code'/>
+    <var-decl name='agent_log_severity' type-id='type-id-70' mangled-name='agent_log_severity' visibility='default' elf-symbol-id='agent_log_severity'/>
     <function-type size-in-bits='64' id='type-id-42'>
-      <parameter type-id='type-id-61'/>
+      <parameter type-id='type-id-63'/>
       <return type-id='type-id-11'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-44'>
-      <parameter type-id='type-id-61'/>
-      <return type-id='type-id-60'/>
+      <parameter type-id='type-id-63'/>
+      <return type-id='type-id-62'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-46'>
-      <parameter type-id='type-id-61'/>
+      <parameter type-id='type-id-63'/>
       <parameter type-id='type-id-18'/>
-      <return type-id='type-id-60'/>
+      <return type-id='type-id-62'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-48'>
-      <parameter type-id='type-id-61'/>
+      <parameter type-id='type-id-63'/>
+      <parameter type-id='type-id-18'/>
+      <parameter type-id='type-id-18'/>
+      <return type-id='type-id-62'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-50'>
+      <parameter type-id='type-id-63'/>
       <parameter type-id='type-id-18'/>
       <parameter type-id='type-id-18'/>
       <parameter type-id='type-id-12'/>
-      <return type-id='type-id-60'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-50'>
-      <parameter type-id='type-id-61'/>
-      <parameter type-id='type-id-30'/>
-      <parameter type-id='type-id-41'/>
-      <return type-id='type-id-60'/>
+      <return type-id='type-id-62'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-52'>
-      <parameter type-id='type-id-61'/>
-      <parameter type-id='type-id-11'/>
-      <parameter type-id='type-id-18'/>
-      <return type-id='type-id-60'/>
+      <parameter type-id='type-id-63'/>
+      <parameter type-id='type-id-30'/>
+      <parameter type-id='type-id-41'/>
+      <return type-id='type-id-62'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-54'>
-      <parameter type-id='type-id-61'/>
-      <parameter type-id='type-id-47'/>
-      <return type-id='type-id-60'/>
+      <parameter type-id='type-id-63'/>
+      <parameter type-id='type-id-11'/>
+      <parameter type-id='type-id-18'/>
+      <return type-id='type-id-62'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-56'>
-      <parameter type-id='type-id-61'/>
+      <parameter type-id='type-id-63'/>
       <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-41'/>
-      <return type-id='type-id-60'/>
+      <return type-id='type-id-62'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-58'>
-      <parameter type-id='type-id-61'/>
-      <parameter type-id='type-id-61'/>
-      <return type-id='type-id-60'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-62'>
+      <parameter type-id='type-id-63'/>
+      <parameter type-id='type-id-47'/>
       <parameter type-id='type-id-41'/>
-      <return type-id='type-id-61'/>
+      <return type-id='type-id-62'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-60'>
+      <parameter type-id='type-id-63'/>
+      <parameter type-id='type-id-63'/>
+      <return type-id='type-id-62'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-64'>
-      <parameter type-id='type-id-61'/>
+      <parameter type-id='type-id-41'/>
+      <return type-id='type-id-63'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-66'>
+      <parameter type-id='type-id-63'/>
       <parameter type-id='type-id-30'/>
       <parameter type-id='type-id-39'/>
       <parameter type-id='type-id-41'/>
-      <return type-id='type-id-61'/>
+      <return type-id='type-id-63'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-66'>
-      <parameter type-id='type-id-61'/>
+    <function-type size-in-bits='64' id='type-id-68'>
+      <parameter type-id='type-id-63'/>
       <parameter type-id='type-id-3'/>
       <parameter type-id='type-id-45'/>
-      <parameter type-id='type-id-61'/>
-      <return type-id='type-id-61'/>
+      <parameter type-id='type-id-63'/>
+      <return type-id='type-id-63'/>
     </function-type>
   </abi-instr>
 </abi-corpus>
