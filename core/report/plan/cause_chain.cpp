@@ -23,8 +23,10 @@ using scheduler::ScoreReason;
 
 /// To be read after "node1 is excluded".
 std::string exclusion_phrase(const model::ClusterState& state, const ScoreReason& ban) {
-  if (ban.cause == ScoreCause::fail_limit && !is_outage(state, ban)) {
-    return formatted("because {} reached its migration-threshold there", ban.source);
+  if (ban.cause == ScoreCause::fail_limit) {
+    return is_outage(state, ban)
+               ? formatted("because an outage affects {} there", ban.source)
+               : formatted("because {} reached its migration-threshold there", ban.source);
   }
   if (ban.cause == ScoreCause::capacity) {
     return "for lack of free capacity (utilization)";

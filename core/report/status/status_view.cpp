@@ -183,8 +183,7 @@ void add_agents_notices(StatusView& view) {
             formatted("{} on {}: {}", name.substr(kPrefix.size()), node.name, text));
       } else if (name.starts_with(model::kOutagePrefix)) {
         view.cluster.notices.push_back(
-            formatted("{} cannot work on {}: {}. No cleanup is required when the cause has passed",
-                      name.substr(model::kOutagePrefix.size()), node.name, text));
+            outage_notice(name.substr(model::kOutagePrefix.size()), node));
       }
     }
   }
@@ -274,6 +273,16 @@ void assess_health(StatusView& view, const cib_edit::Snapshot& at) {
       {at.cib, view.state, at.now, view.cluster.self.name,
        forecast::surely_needed_for_quorum(view.cluster), view.cluster.is_device_silent,
        forecast::broken_replicas(view.state, view.cluster.private_attributes)});
+}
+
+std::string outage_notice(const std::string& resource, const model::NodeState& node) {
+  const auto outage = node.attributes.find(model::outage_attribute(resource));
+  if (outage == node.attributes.end()) {
+    return "";
+  }
+  const std::string& reason = outage->second;
+  return formatted("{} cannot work on {}: {}. No cleanup is required when the cause has passed",
+                   resource, node.name, reason.substr(0, reason.find_last_not_of('.') + 1));
 }
 
 std::string StatusView::dc_version() const {

@@ -69,6 +69,9 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
 /// none if the node has no current state, or if ACLs hide a part of the CIB.
 void assess_health(StatusView& view, const cib_edit::Snapshot& at);
 
+/// Empty if the resource has no outage on that node. `resource` is its name in the history.
+std::string outage_notice(const std::string& resource, const model::NodeState& node);
+
 /// `inactive`: with resources that run nowhere. `health`: with the health line and the details,
 /// which pcs lacks.
 std::string status_text(const StatusView& view, bool full, bool color, bool inactive = true,

@@ -21,6 +21,7 @@ struct ProblemRow {
   std::string node = {};
   bool is_cause = false;  ///< its resource or node is out of service, which can degrade others
   Strings consequences = {};
+  Strings notices = {};  ///< those of the cluster that this row makes redundant
 };
 using ProblemRows = std::vector<ProblemRow>;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The list of problems on the overview page.
 #include <algorithm>
-#include <iterator>
 #include <set>
 #include <tuple>
 
@@ -132,15 +131,24 @@ std::map<int, RootCause> root_causes(const StatusView& view, const ResourceTree&
   return roots;
 }
 
-/// The next steps of self-healing move from the notices to the row.
+/// Outages and the next steps of self-healing move from the notices to the row.
 void offer_cleanup(const StatusView& view, ProblemRow& row, const Strings& failures) {
   row.details.insert(row.details.begin(), failures.begin(), failures.end());
-  row.remedy = "Fix the cause, then clean up to reset the fail count.";
+  for (const model::NodeState& node : view.state.nodes) {
+    if (std::string notice = outage_notice(row.resource, node); !notice.empty()) {
+      row.notices.push_back(std::move(notice));
+    }
+  }
+  row.remedy = row.notices.empty() ? "Fix the cause, then clean up to reset the fail count."
+                                   : "Restore the link or device. An outage requires no cleanup.";
   for (const healing::Site& site : view.healing) {
     if (site.resource.substr(0, site.resource.find(':')) != row.resource) {
       continue;
     }
-    std::ranges::move(healing_lines(view.state, site), std::back_inserter(row.details));
+    for (const std::string& line : healing_lines(view.state, site)) {
+      row.details.push_back(line);
+      row.notices.push_back(line);
+    }
     if (site.next && !site.is_deferred()) {
       row.remedy = "No cleanup is required, because self-healing is enabled.";
     }
@@ -278,7 +286,7 @@ Json problem_rows(const StatusView& view, const ResourceTree& tree,
   Strings notices = view.cluster.notices;
   std::erase_if(notices, [&rows](const std::string& notice) {
     return std::ranges::any_of(rows, [&notice](const ProblemRow& row) {
-      return std::ranges::count(row.details, notice) > 0;
+      return std::ranges::count(row.notices, notice) > 0;
     });
   });
   if (!notices.empty()) {

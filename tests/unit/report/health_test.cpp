@@ -167,6 +167,23 @@ TEST(Health, ADeadReplicaIsOneProblemWithItsConsequences) {
   EXPECT_THAT(to_line(problems), Not(HasSubstr("mainstay ")));
 }
 
+TEST(Health, AnOutageIsOneProblemThatRequiresNoCleanup) {
+  const test::Element vip = test::primitive("VIP");
+  const auto with_outage = [&vip](int node) {
+    return test::node_state(node)
+        .history(vip, {{.task = "start", .call = 1, .rc = 1}, {.task = "stop", .call = 2}})
+        .transient({{"fail-count-VIP#start_0", "INFINITY"}, {"#outage-VIP", "no link."}});
+  };
+  const test::Cib cib = test::two_nodes({vip}, {}, {with_outage(1), with_outage(2)});
+  const StatusView view = assessed(cib);
+  EXPECT_THAT(view.cluster.notices, testing::Contains(HasSubstr("on node2: no link. No cleanup")));
+  const Json problems = cluster_page({.cib = cib.document()}, view)["problems"];
+  ASSERT_EQ(problems.size(), 1U) << problems;
+  EXPECT_THAT(to_line(problems[0]),
+              AllOf(HasSubstr("node1 and node2 are excluded because an outage"),
+                    HasSubstr("requires no cleanup")));
+}
+
 TEST(Health, ADegradationWithoutAFaultIsExplainedOnThePage) {
   const test::Cib cib = Replicated{.score = "-INFINITY"}.cib();
   const Json problems = cluster_page({.cib = cib.document()}, assessed(cib))["problems"];
