@@ -8,8 +8,9 @@ import shlex
 
 import pytest
 
-from harness import web_cluster
+from harness import files, web_cluster
 from harness.running import ROOT
+from nightly.broken_replicas import AGENT
 
 SHIPPED = "/usr/share/mainstay/monitoring"
 CHECK = "mainstay status --check"
@@ -86,6 +87,9 @@ def test_prometheus(lab, admin, host_names):
     admin.type_until("node1", query("ALERTS"), reject="=>")
 
     admin.chapter("Every documented metric, and every query of the dashboard, has a sample")
+    for host in lab.hosts.values():
+        files.write(host.root, "/usr/lib/ocf/resource.d/site/Db", AGENT, 0o755)
+    admin.type("node1", "mainstay resource create db ocf:site:Db promotable --wait")
     admin.type("node1", "mainstay node attribute node1 rack=1 && mainstay constraint location Site prefers node3=5")
     admin.type("node3", "systemctl kill --signal=SIGKILL apache2")
     admin.type_until("node1", query('ALERTS{alertstate="firing"}'), expect='MainstayResourceFailed.*node="node3", resource="Web"')
@@ -98,6 +102,7 @@ def test_prometheus(lab, admin, host_names):
     for panel in json.loads(lab.hosts["node1"].run(f"cat {SHIPPED}/grafana-dashboard.json").out)["panels"]:
         for target in panel["targets"]:
             admin.type_until("node1", query(target["expr"].replace("$cluster", "web")), expect="=>")
+    admin.type("node1", "mainstay resource delete db")
 
     admin.chapter("A lost node, and a resource without a node")
     admin.type("node1", "mainstay constraint location Site avoids node1 node2")
