@@ -160,7 +160,7 @@ def test_an_untested_script_runs_every_monitor(node):
     node.await_skipping()
     node.type(f"cp {script} /root/ && sed -i '2i : changed' {script}")
     node.await_no_skipping()
-    node.type(f"cp /root/redis {script}")
+    node.type(f"cp /root/redis {script}.new && mv {script}.new {script}")  # A monitor may be reading the file.
     node.await_skipping()
 
 
