@@ -56,6 +56,9 @@ void DesignatedController::resign() {
   if (!node_.is<InCluster>()) {
     owed_.clear();
   }
+  if (node_.synced()) {
+    forget_ended_losses();
+  }
   if (!term_) {
     return;
   }
@@ -706,11 +709,16 @@ void DesignatedController::watch_restarts() {
   }
 }
 
+/// A former DC does this too. Otherwise, it would count the next loss from the earlier one.
+void DesignatedController::forget_ended_losses() {
+  std::erase_if(log_.lost_since,
+                [this](const auto& entry) { return !node_.nodes().lost().contains(entry.first); });
+}
+
 /// A lost daemon does not time out while its node is in maintenance mode.
 void DesignatedController::watch_lost() {
+  forget_ended_losses();
   std::map<std::uint32_t, TimePoint>& since = log_.lost_since;
-  std::erase_if(since,
-                [this](const auto& entry) { return !node_.nodes().lost().contains(entry.first); });
   std::erase_if(term_->given_up,
                 [this](std::uint32_t id) { return !node_.nodes().lost().contains(id); });
   std::optional<TimePoint> next;

@@ -163,6 +163,7 @@ class DesignatedController {
   void add_action(const Transition& transition, Transition::Dispatch next, RunActions& run);
   void record_owed();
   void report_if_slow(const std::vector<std::string>& silent_hosts);
+  void forget_ended_losses();
   void watch_lost();
   void watch_restarts();
   void report(const std::vector<std::string>& silent_hosts);
