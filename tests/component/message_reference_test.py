@@ -56,6 +56,7 @@ REMEDY = re.compile(r"\. (?!The |It |This |An? )[A-Z]|[,;] (use|try|see|please|y
 WARNING_SOURCES = {
     "report/status/advice.cpp": (),
     "report/status/procedure_advice.cpp": (),
+    "report/status/status_view.cpp": ("outage_notice",),
     "forecast/health.cpp": ("degradation_text",),
     "report/config/verify.cpp": (),
     "forecast/fencing_faults.cpp": ("unfenceable_nodes", "fencing_faults"),

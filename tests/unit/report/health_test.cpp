@@ -4,6 +4,8 @@
 
 #include <gmock/gmock.h>
 
+#include <deque>
+
 #include "core/base/format.h"
 #include "core/model/agent_report.h"
 #include "core/operations/drill_plan.h"
@@ -27,7 +29,9 @@ StatusView assessed(const test::Cib& cib, bool is_partial = false,
   ipc::ClusterStatus cluster;
   cluster.private_attributes = reports;
   cluster.connected = cluster.synced = cluster.view.quorate = true;
-  const cib_edit::Snapshot at{.cib = cib.document(), .is_partial = is_partial};
+  static std::deque<cib_edit::Snapshot> snapshots;  // A view refers to the text of its CIB.
+  snapshots.push_back({.cib = cib.document(), .is_partial = is_partial});
+  const cib_edit::Snapshot& at = snapshots.back();
   StatusView view = *make_status_view(at.cib, cluster, LocalTime{});
   assess_health(view, at);
   return view;
