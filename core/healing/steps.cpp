@@ -130,11 +130,11 @@ class Decider {
   void retry(Sites open) {
     while (trials_ > 0 && !(open = available(std::move(open))).empty()) {
       std::set<std::string_view> chosen;
-      const auto rest = std::ranges::stable_partition(open, [&](const Site* site) {
+      const auto rest = std::stable_partition(open.begin(), open.end(), [&](const Site* site) {
         return !state_.resource(site->instance).unique || chosen.insert(site->resource).second;
       });
-      settle({open.begin(), rest.begin()});
-      open.erase(open.begin(), rest.begin());
+      settle({open.begin(), rest});
+      open.erase(open.begin(), rest);
     }
   }
 

@@ -146,14 +146,15 @@ void Draft::order(Wait wait) {
   }
   if (wait.kind == Wait::Kind::preferred) {
     const std::set<std::size_t> required = prerequisites_of(wait.after);
-    const auto rest = std::ranges::stable_partition(
-        wait.actions, [&](std::size_t index) { return !required.contains(index); });
-    if (!rest.empty() && plan_.omitted_waits.size() < kNamedWaits) {
+    const auto rest =
+        std::stable_partition(wait.actions.begin(), wait.actions.end(),
+                              [&](std::size_t index) { return !required.contains(index); });
+    if (rest != wait.actions.end() && plan_.omitted_waits.size() < kNamedWaits) {
       plan_.omitted_waits.push_back(formatted("{} cannot wait for {}, which would form a loop: {}",
-                                              names_of({rest.begin(), rest.end()}, kNamedCauses),
+                                              names_of({rest, wait.actions.end()}, kNamedCauses),
                                               names_of(wait.after, kNamedCauses), wait.cause));
     }
-    wait.actions.erase(rest.begin(), rest.end());
+    wait.actions.erase(rest, wait.actions.end());
   }
   const std::size_t joint = join(wait.after);
   for (const std::size_t index : wait.actions) {

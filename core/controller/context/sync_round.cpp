@@ -89,7 +89,8 @@ void resume_if_possible(SyncResult& result, const std::map<std::uint32_t, Offer>
   result.quorate = state_of(heir)->knows_all;
   result.sender = offers.size() > 1 ? heir : 0;
   result.idle_remotes.clear();
-  std::ranges::stable_partition(result.seniority, [&](std::uint32_t id) { return id == heir; });
+  std::stable_partition(result.seniority.begin(), result.seniority.end(),
+                        [&](std::uint32_t id) { return id == heir; });
 }
 
 /// The cluster forgets whom it has fenced when all survivors reboot, but their disks still show
