@@ -10,6 +10,7 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 
+#include <cerrno>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -18,11 +19,16 @@
 #include <vector>
 
 #include "core/base/unique_fd.h"
+#include "netlink/change_socket.h"
 
 namespace {
 
 using mainstay::UniqueFd;
 using mainstay::netlink::abort_stranded_connections;
+using mainstay::netlink::ChangeSocket;
+using mainstay::netlink::Topics;
+
+constexpr int kPatienceMs = 30'000;
 
 /// Zero without cgroup v2.
 std::uint64_t own_cgroup() {
@@ -49,12 +55,30 @@ class StrandedConnections : public ::testing::Test {
     ip("link set lo up");
     ip("address add 192.0.2.1/32 dev lo");
     ip("address add 192.0.2.2/32 dev lo");
-    ip("address add 2001:db8::1/128 dev lo nodad");
+    add_ipv6("2001:db8::1");
   }
 
-  static void ip(const std::string& arguments) {
+  static bool ip_succeeds(const std::string& arguments) {
     // NOLINTNEXTLINE(cert-env33-c,concurrency-mt-unsafe): one thread, and fixed arguments
-    ASSERT_EQ(std::system(("ip " + arguments).c_str()), 0) << arguments;
+    return std::system(("ip " + arguments).c_str()) == 0;
+  }
+
+  static void ip(const std::string& arguments) { ASSERT_TRUE(ip_succeeds(arguments)) << arguments; }
+
+  /// The kernel adds the local route in the background, even without duplicate address detection.
+  static void add_ipv6(const std::string& address) {
+    auto changes = ChangeSocket::open(Topics::routes_too);
+    ASSERT_TRUE(changes) << changes.error().context;
+    ip("address add " + address + "/128 dev lo nodad");
+    while (!ip_succeeds("-6 route show table local " + address + " | grep -q local")) {
+      ASSERT_TRUE(is_readable(changes->descriptor(), kPatienceMs)) << "no route to " << address;
+      ASSERT_TRUE(changes->receive([](const auto&) {}));
+    }
+  }
+
+  static bool is_readable(int descriptor, int within_ms) {
+    pollfd state{.fd = descriptor, .events = POLLIN, .revents = 0};
+    return ::poll(&state, 1, within_ms) == 1;
   }
 
   /// Returns the server's end of a new connection to `address`. `option` is set on the listener.
@@ -68,15 +92,14 @@ class StrandedConnections : public ::testing::Test {
     EXPECT_EQ(::setsockopt(listener.get(), IPPROTO_IP, option, &yes, sizeof yes), 0);
     EXPECT_EQ(::bind(listener.get(), found->ai_addr, found->ai_addrlen), 0);
     EXPECT_EQ(::listen(listener.get(), 1), 0);
-    EXPECT_EQ(::connect(client, found->ai_addr, found->ai_addrlen), 0);
+    const int error = ::connect(client, found->ai_addr, found->ai_addrlen) == 0 ? 0 : errno;
+    EXPECT_EQ(error, 0) << address;
     ::freeaddrinfo(found);
-    return sockets_.emplace_back(::accept(listener.get(), nullptr, nullptr)).get();
+    return sockets_.emplace_back(error == 0 ? ::accept(listener.get(), nullptr, nullptr) : -1)
+        .get();
   }
 
-  static bool has_ended(int socket) {
-    pollfd state{.fd = socket, .events = POLLIN, .revents = 0};
-    return ::poll(&state, 1, 0) == 1;
-  }
+  static bool has_ended(int socket) { return is_readable(socket, 0); }
 
   /// False if the kernel cannot abort connections.
   static bool abort_in(std::uint64_t cgroup) {
