@@ -147,7 +147,8 @@ constexpr auto kOptions = std::to_array<Option>({
      "this time, the node leaves the cluster even if resources are still active"},
     {kCluster, "shutdown-lock", Kind::boolean, "false", kScheduler,
      "Whether resources stay locked to a node that is shut down gracefully. If true, they remain "
-     "stopped until the node rejoins or shutdown-lock-limit expires, instead of failing over"},
+     "stopped until they start on that node again or shutdown-lock-limit expires, instead of "
+     "failing over. 'resource refresh' ends a lock"},
     {kCluster, "shutdown-lock-limit", Kind::time, "0s", kScheduler,
      "Maximum time for which shutdown-lock keeps resources locked to a node. After this time, they "
      "can start on other nodes. 0 means no limit"},
