@@ -228,8 +228,21 @@ def healing(s):
     s.lines.append(f"+400000ms {s.member()} false-hint A")
 
 
+def failed_fencing(s):
+    """A fabric device cuts a lost node off, or does nothing, and reports a failure. The node returns, or is fenced later."""
+    s.settings.append(s.pick("fencing=fabric", "fencing=fabric", "fencing=fabric-pair"))
+    s.maybe(0.3, "stickiness=100", "group=true", "promotable=true", "action-time=2000")
+    target = "node11" if s.maybe(0.4, "remotes=1") else s.member()
+    s.lines.append(f"setup constraint location A prefers {target}=200")
+    s.lines.append(f"+30000ms {target} {s.pick('fence-unanswered', 'fence-unanswered', 'fence-error')} for {s.pick(20000, 200000)}ms")
+    s.add_steps([f"{target} {cut_off(s, target)} for {s.pick(10000, 70000, 150000)}ms"])
+    s.add_steps(s.some((0, 1, 1, 2), lambda: f"{s.member()} " + s.pick(
+        "device-error for 100000ms", "device-error for 100000ms", "agent-host-crash", "restart", "restart --all", "daemon-crash",
+        "resource refresh", "node standby")), s.pick("", "on fence "))
+
+
 FAMILIES = (lost_state, lost_target, lost_source, lost_result, stalled_join, failed_action, failed_container, overlapping_commands,
-            outages, healing)
+            outages, healing, failed_fencing)
 
 
 def scenario_of(seed):

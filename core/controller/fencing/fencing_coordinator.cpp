@@ -68,8 +68,9 @@ bool lacks_session(const Replica& replica, const std::string& name) {
 /// access, or must not regain it.
 bool keeps_its_access(const Replica& replica, const std::string& name) {
   const RemoteNode* node = replica.remotes().find(name);
-  return replica.remotes().is_guest(name) || (node != nullptr && node->may_have_survived &&
-                                              !replica.attributes().value(name, "#node-unfenced"));
+  return replica.remotes().is_guest(name) ||
+         (node != nullptr && node->may_have_survived &&
+          replica.attributes().value(name, "#node-unfenced").value_or("0") == "0");
 }
 
 bool completes_reboot(const fencing::Fencing& fencing, const fencing::Attempt& attempt) {
@@ -94,7 +95,7 @@ std::string FencingCoordinator::circumstances() const {
   return all;
 }
 
-/// A partition that may have been fenced without knowing it must not restore its own access.
+/// A partition that may have been fenced without knowing it must not restore any node's access.
 std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing() const {
   const Replica& replica = node_.replica();
   const model::View& view = node_.view();
@@ -110,11 +111,12 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
       (may_act && others_are_down(view, members, replica.nodes().down())) ||
       (view.quorate && (!view.quorum.two_node || members.size() > 1) &&
        (have_all_joined || is_majority(view, members)));
+  const char* const rival =
+      "another partition may have fenced it. The missing nodes must join or be fenced first";
   std::map<std::string, std::string> reasons;
   for (const auto& [id, member] : replica.nodes().members()) {
     if (!is_only_partition) {
-      reasons[member.name] =
-          "another partition may have fenced it. The missing nodes must join or be fenced first";
+      reasons[member.name] = rival;
     } else if (replica.nodes().fenced().contains(member.name)) {
       reasons[member.name] = "it may still be running resources";
     }
@@ -122,6 +124,8 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
   for (const auto& [name, definition] : replica.remotes().definitions()) {
     if (lacks_session(replica, name)) {
       reasons[name] = "it is not connected";
+    } else if (!is_only_partition && !keeps_its_access(replica, name)) {
+      reasons[name] = rival;
     }
   }
   return reasons;

@@ -2,6 +2,7 @@
 #include "core/controller/handlers/remote_handler.h"
 
 #include "core/cib/node_state.h"
+#include "core/cib/unfencing.h"
 #include "core/controller/remote/remote_policy.h"
 
 namespace mainstay::controller {
@@ -20,8 +21,10 @@ void RemoteHandler::apply(std::uint32_t from, WallTime sent, const RemoteConnect
   if (connection == Connection::reset) {
     parts_.dc.await_probes(message.node);
   }
-  if (connection != Connection::ignored && !node_.replica().report().blocked.empty()) {
-    parts_.fencer.end_pauses();  // Its unfencing may have waited for this session.
+  // Its unfencing may have waited for this session. The report of that wait may arrive later.
+  if (connection != Connection::ignored &&
+      (!node_.replica().report().blocked.empty() || cib::uses_unfencing(node_.cib()))) {
+    parts_.fencer.end_pauses();
     parts_.dc.replan();
   }
   if (from != node_.self().id) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/cib/history.h"
+#include "core/fencing/choice.h"
 
 namespace mainstay::controller {
 namespace {
@@ -164,6 +165,7 @@ std::optional<FencingRecords::End> FencingRecords::end(const FenceEnded& ended, 
   if (record != running_.end()) {
     fencing::Fencing& fencing = record->second;
     end.is_needless = !ended.result.succeeded && is_back(fencing);
+    end.may_have_cut_off = fencing.action != "on" && fencing::reached_device(fencing);
     // A device may have cut the node off already. Nothing has failed over, so it is unfenced again.
     if (end.is_needless && cib_.supports(Feature::inherited_state) && fencing.action != "on" &&
         !fencing.attempts.empty()) {

@@ -35,8 +35,9 @@ class FencingRecords {
   void apply(const ForgetPast& forget);
 
   struct End {
-    std::string session;       ///< of the target when the operation began
-    bool is_needless = false;  ///< the target has rejoined, so nothing has failed
+    std::string session;            ///< of the target when the operation began
+    bool is_needless = false;       ///< the target has rejoined, so nothing has failed
+    bool may_have_cut_off = false;  ///< a device may have acted, whatever it has reported
   };
   /// Closes the record. None if the message is void.
   std::optional<End> end(const FenceEnded& ended, WallTime sent);

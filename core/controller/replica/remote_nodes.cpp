@@ -316,6 +316,16 @@ void RemoteNodes::note_arrival(const DispatchedAction& action) {
   }
 }
 
+/// A lost member is unfenced when it returns, because it loses its attributes. A remote node keeps
+/// them. The scheduler treats "0" as not unfenced.
+void RemoteNodes::doubt_access(const std::string& name) {
+  const RemoteNode* node = find(name);
+  if (cib_.supports(Feature::repeated_unfencing) && node != nullptr && node->is<Lost>() &&
+      parts_.attributes.value(name, "#node-unfenced")) {
+    cib::set_transient_attribute(cib_.document(), name, "#node-unfenced", "0");
+  }
+}
+
 /// Its unfencing was skipped, and is due when the node runs nothing.
 void RemoteNodes::follow_survivor(const OperationResult& result) {
   const std::string& name = result.action.node;

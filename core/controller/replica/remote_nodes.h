@@ -68,6 +68,8 @@ class RemoteNodes {
 
   // Other nodes
   void take_as_down(const std::string& name, bool was_fenced);
+  /// The fencing of the node has failed, but may have cut it off from the storage.
+  void doubt_access(const std::string& name);
   /// The member has no sessions any more.
   void lose_holder(const Member& member);
   /// Moves the connections of a cluster node that is gone to the members.

@@ -445,6 +445,8 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
     parts_->remotes.mark_changed(target);
     if (is_off) {
       parts_->remotes.take_as_down(target, true);
+    } else if (end->may_have_cut_off) {
+      parts_->remotes.doubt_access(target);
     }
   } else if (is_off &&
              (cib::lists_node(document(), target) || !supports(Feature::operator_fencing))) {

@@ -50,6 +50,7 @@ enum class Feature {
   resumed_connections,  ///< a connection that was stopped for lack of quorum returns with it
   self_healing,         ///< the DC retries failed resources, and clears recovered failures
   agent_details,        ///< nodes publish the details that agents report about instances
+  repeated_unfencing,   ///< a lost remote node is unfenced again after a failed fencing
 };
 
 constexpr int level_of(Feature feature) {
@@ -92,6 +93,7 @@ constexpr int level_of(Feature feature) {
     case Feature::resumed_connections:
     case Feature::self_healing:
     case Feature::agent_details:
+    case Feature::repeated_unfencing:
       return 5;
   }
   return kLevel;
