@@ -168,7 +168,7 @@ void Controller::State::apply_quorum_info(WallTime sent, const QuorumInfo& quoru
   }
   watchdog_.record();
   authority_.review_forcing();
-  dc_.replan();
+  dc_.quorum_info_changed();
 }
 
 void Controller::State::apply_shutdown(std::uint32_t from, WallTime sent) {

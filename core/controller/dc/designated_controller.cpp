@@ -14,6 +14,7 @@
 #include "core/cib/node_state.h"
 #include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
+#include "core/controller/dc/expected_losses.h"
 #include "core/controller/dc/plan_input.h"
 #include "core/controller/transition/dispatched.h"
 #include "core/model/node_activity.h"
@@ -75,6 +76,42 @@ void DesignatedController::replan() {
     term_->outdated = true;
     term_->transitions.abort();
     term_->used_attributes.reset();
+  }
+}
+
+/// The running transitions continue, and their sets get another plan when they are idle.
+void DesignatedController::plan_idle_sets() {
+  term_->transitions.mark_partial();
+  term_->needs_plan = true;
+}
+
+/// A node that leaves never reports its actions, so no transition may wait for one.
+std::set<std::uint32_t> DesignatedController::expected_losses() const {
+  std::set<std::uint32_t> ids;
+  if (!term_ || term_->pending) {
+    return ids;
+  }
+  std::set<std::string> names = term_->transitions.fenced_nodes();
+  for (const auto& [key, action] : node_.in_flight()) {
+    names.erase(action.node);
+  }
+  for (const model::Node& node : term_->planned_for.configured) {
+    if (names.contains(node.name)) {
+      ids.insert(node.id);
+    }
+  }
+  return ids;
+}
+
+void DesignatedController::view_changed(const model::View& before) {
+  is_expected_loss(before, node_.view(), expected_losses()) ? plan_idle_sets() : replan();
+}
+
+void DesignatedController::quorum_info_changed() {
+  if (term_) {
+    is_expected_loss(term_->planned_for, node_.nodes().quorum_info(), expected_losses())
+        ? plan_idle_sets()
+        : replan();
   }
 }
 
@@ -456,6 +493,7 @@ void DesignatedController::plan(bool alone) {
   Term& own = *term_;
   own.outdated = own.needs_plan = own.superseded = own.only_probes = false;
   own.probes_until = {};
+  own.planned_for = node_.nodes().quorum_info();
   log_.pace.planned(node_.now().steady);
   const bool exhausted = log_.pace.exhausted();
   if (exhausted && !log_.hurry) {
@@ -558,8 +596,7 @@ void DesignatedController::arm_recheck(std::optional<WallTime> due) {
 /// its own recovery.
 void DesignatedController::recheck_due() {
   if (term_) {
-    term_->transitions.mark_partial();
-    term_->needs_plan = true;
+    plan_idle_sets();
   }
 }
 
@@ -701,8 +738,7 @@ void DesignatedController::watch_restarts() {
   }
   const bool pauses = node_.now().steady < until;
   if (std::exchange(term_->pauses, pauses) && !pauses) {
-    term_->transitions.mark_partial();
-    term_->needs_plan = true;
+    plan_idle_sets();
   }
   if (pauses) {
     node_.emit(ArmTimer{restart_pause, until});

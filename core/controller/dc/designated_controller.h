@@ -57,6 +57,10 @@ class DesignatedController {
 
   /// The transitions are out of date. They start no further action.
   void replan();
+  /// Like replan(), unless the transitions expect the change. Call the first before the replica
+  /// loses the members that have left.
+  void view_changed(const model::View& before);
+  void quorum_info_changed();
   /// Every member calls these before and after a change of the configuration.
   FormerRelations::Snapshot relations_before_change() const;
   void relations_may_differ(const FormerRelations::Snapshot& before);
@@ -124,6 +128,7 @@ class DesignatedController {
     bool logged = false;                                       ///< its decisions
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
     ActionDeadlines deadlines;
+    QuorumInfo planned_for;
     std::optional<QuorumInfo> sent_quorum_info;
     std::optional<PlanReport> sent_report;
     cib::Change tried_names;                      ///< the last correction of the list of nodes
@@ -148,6 +153,8 @@ class DesignatedController {
     std::map<std::uint32_t, TimePoint> lost_since;  ///< hosts whose mainstayd is gone
   };
 
+  void plan_idle_sets();
+  std::set<std::uint32_t> expected_losses() const;
   bool correct_names();
   bool has_work() const;
   void review_ended_transitions();

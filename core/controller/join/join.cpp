@@ -118,7 +118,7 @@ void Join::change_view(const model::View& view) {
              {{"members", names(node_.view().members)},
               {"hosts", names(node_.view().hosts)},
               {"quorum", node_.view().quorate ? "yes" : "no"}});
-  parts_.dc.replan();
+  after_gap ? parts_.dc.replan() : parts_.dc.view_changed(before);
   if (same_members && !after_gap) {
     return;
   }

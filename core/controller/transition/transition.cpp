@@ -324,6 +324,19 @@ std::vector<std::string> Transition::later_stops(const model::GraphAction& actio
   return names;
 }
 
+std::vector<std::string> Transition::fenced_nodes() const {
+  std::vector<std::string> names;
+  for (std::size_t index = 0; !is_aborted_ && index < graph().actions.size(); ++index) {
+    const model::GraphAction& action = graph().actions[index];
+    const Phase phase = progress_[index].phase;
+    if (action.kind == model::ActionKind::fence && !unfences(action) &&
+        (phase == Phase::in_flight || phase == Phase::done)) {
+      names.push_back(action.node);
+    }
+  }
+  return names;
+}
+
 std::vector<std::string> Transition::waits() const {
   std::vector<std::string> sentences;
   for (const planner::NamedWait& wait : plan_.waits) {

@@ -75,6 +75,8 @@ class Transition {
   bool has_ready_probe() const { return !ready_probes_.empty(); }
   /// None of its actions is in flight, and none can start any more.
   bool ended() const { return in_flight_ == 0 && ready_.empty(); }
+  /// The nodes that it is fencing or has fenced. None if it is aborted.
+  std::vector<std::string> fenced_nodes() const;
   /// The sentences of the plan's waits that have not ended.
   std::vector<std::string> waits() const;
 

@@ -88,6 +88,16 @@ bool Transitions::will_send(const std::string& key) const {
   return std::ranges::any_of(all_, [&](const Transition& each) { return each.will_send(key); });
 }
 
+std::set<std::string> Transitions::fenced_nodes() const {
+  std::set<std::string> names;
+  for (const Transition& transition : all_) {
+    for (std::string& name : transition.fenced_nodes()) {
+      names.insert(std::move(name));
+    }
+  }
+  return names;
+}
+
 void Transitions::finish(const std::string& key, bool success) {
   for (Transition& transition : all_) {
     transition.finish(key, success);

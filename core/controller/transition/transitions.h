@@ -36,6 +36,7 @@ class Transitions {
   /// These do the same as those of Transition, for all of them.
   bool awaits(const std::string& key) const;
   bool will_send(const std::string& key) const;
+  std::set<std::string> fenced_nodes() const;
   void finish(const std::string& key, bool success);
   void abort();
   bool ended() const;
