@@ -204,6 +204,18 @@ void Causes::on_failure(const model::ResourceEvent& failure) {
   }
 }
 
+void Causes::on_outage(const std::string& resource) {
+  if (has_any()) {
+    failed_.insert(primitive_of(resource));
+  }
+}
+
+void Causes::on_fencing_request(NodeId id) {
+  if (world_.exists(id) && explain_fencing(world_.node(id))) {
+    nodes_.insert(id);
+  }
+}
+
 void Causes::condemn(NodeId id) {
   if (world_.exists(id)) {
     world_.node(id).deserves_fencing = true;
@@ -219,7 +231,7 @@ bool Causes::has_settled() const {
     if (!world_.corosync.is_listed(node->id)) {
       return true;
     }
-    if (!node->daemon || node->daemon->controller() == nullptr) {
+    if (!node->daemon || node->daemon->controller() == nullptr || node->is_terminating()) {
       return false;
     }
     const controller::ClusterInfo info = node->daemon->controller()->info();

@@ -31,6 +31,10 @@ class Causes {
   void on_fault(Node& node, const Step& step, Reach reach);
   void on_command(Node& node, const Args& args);
   void on_failure(const model::ResourceEvent& failure);
+  /// The cluster bans the resource from a node because of an outage.
+  void on_outage(const std::string& resource);
+  /// The cause must exist now. It may have ended when the device acts.
+  void on_fencing_request(NodeId id);
   /// The cluster cannot settle during this time.
   void extend(Duration duration);
   /// A node joins or leaves, so any resource may move.

@@ -52,7 +52,8 @@ class Requirements {
     // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
     const auto keeps_lock = [&](NodeId node) {
       return (world_.so_far.sets("stop") || was_disabled(node)) &&
-             is_excluded(configuration_.primitives.at(id), node);
+             (is_excluded(configuration_.primitives.at(id), node) ||
+              narrowed(id, "start", {node}).empty());
     };
     const bool may_stay_locked =
         world_.so_far.sets("shutdown-lock=true") && std::ranges::any_of(online_, keeps_lock);

@@ -122,15 +122,20 @@ void Daemon::observe(const controller::Effect& effect) {
   if (std::uint64_t* sum = world_.options.fingerprint) {
     *sum = controller::fingerprint(formatted("{} {}", effect.index(), content_of(effect)), *sum);
   }
+  const auto* note = std::get_if<controller::Log>(&effect);
+  const std::string_view event = note != nullptr ? note->event : "";
   if (const auto* action = std::get_if<controller::RunAction>(&effect)) {
     world_.oracle.on_request(machine_, action->request);
-  } else if (const auto* note = std::get_if<controller::Log>(&effect);
-             note != nullptr && std::string_view(note->event) == "action_lost") {
+  } else if (event == "action_lost") {
     const Args words = split(note->fields.front().second);  // TASK RESOURCE on NODE
     world_.failures.on_unanswered(words.at(0), words.at(1), node_id(words.back()));
-  } else if (note != nullptr && std::string_view(note->event) == "corosync_lost") {
+  } else if (event == "outage_failover") {
+    world_.causes.on_outage(note->fields.front().second);
+  } else if (event == "fencing_requested") {
+    world_.causes.on_fencing_request(node_id(note->fields.front().second));
+  } else if (event == "corosync_lost") {
     world_.actions.on_results_lost(machine_.id, world_.loop.now());
-  } else if (note != nullptr && std::string_view(note->event) == "shutdown_incomplete") {
+  } else if (event == "shutdown_incomplete") {
     has_escalated_ = world_.scenario.sets("shutdown-escalation=");
     if (has_escalated_) {
       world_.oracle.on_fault(Duration{0});

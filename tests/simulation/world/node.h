@@ -120,6 +120,7 @@ class Node {
   /// The daemon has exited with status 0.
   void daemon_exited();
   bool is_restarting() const { return is_restarting_ && wanted_; }
+  bool is_terminating() const { return is_terminating_ && daemon; }
   bool is_enabled() const { return wanted_; }
   /// What `systemctl list-jobs` prints.
   std::string jobs() const;
