@@ -43,6 +43,17 @@ std::vector<UnseenNode> unseen_nodes(const Document& document) {
   return nodes;
 }
 
+std::set<std::string> containers_in_use(const Document& document) {
+  std::set<std::string> containers;
+  for (const auto& [name, definition] : remote_definitions(document)) {
+    if (definition.kind == RemoteDefinition::Kind::guest &&
+        value_of(find_node_state(TreeAccess::of(document), name), kRemoteMark) == kRemoteActive) {
+      containers.insert(definition.resource);
+    }
+  }
+  return containers;
+}
+
 std::set<std::string> unseen_cluster_nodes(const Document& document) {
   std::set<std::string> names;
   for (const pugi::xml_node& node :

@@ -21,6 +21,9 @@ struct UnseenNode {
 /// a start.
 std::vector<UnseenNode> unseen_nodes(const Document& document);
 
+/// The containers of the guests that the cluster is using.
+std::set<std::string> containers_in_use(const Document& document);
+
 /// The cluster nodes that the cluster has not seen since it started.
 std::set<std::string> unseen_cluster_nodes(const Document& document);
 

@@ -11,6 +11,7 @@
 #include "core/cib/evidence.h"
 #include "core/cib/kept_failures.h"
 #include "core/cib/query.h"
+#include "core/cib/unseen_nodes.h"
 #include "core/planner/rules.h"
 
 namespace mainstay::planner {
@@ -108,6 +109,16 @@ Indices doubtful_changes(const Draft& draft, Indices changes) {
   return changes;
 }
 
+/// A guest is probed only after its container was found. Beside an earlier release, no mark shows
+/// which resources it ran before its history was erased.
+Wait for_guests_in_use(const Draft& draft, const Uncertainty& found) {
+  const std::set<std::string> containers = cib::containers_in_use(draft.document());
+  Indices probes = found.unknown;
+  std::erase_if(probes,
+                [&](std::size_t index) { return !containers.contains(draft[index].resource); });
+  return {Wait::Kind::preferred, found.changes, std::move(probes), kProbeCause};
+}
+
 }  // namespace
 
 Waits for_unprobed_resources(const Draft& draft) {
@@ -120,6 +131,9 @@ Waits for_unprobed_resources(const Draft& draft) {
                 [&](std::size_t index) { return !is_withdrawal(subject_of(draft[index])); });
   Waits waits;
   wait_within_sets(draft, withdrawals, found.unknown, waits);
+  if (!found.unknown.empty() && !found.changes.empty()) {
+    waits.push_back(for_guests_in_use(draft, found));
+  }
   if (!found.erased.empty() && !found.changes.empty()) {
     wait_within_sets(draft, found.changes, found.erased, waits);
     waits.push_back(
