@@ -35,6 +35,7 @@ class LastingFailures {
   bool take_cleanup_request();
   /// Names a failure of any time that can keep the resource from recovering without a cleanup.
   Exception holding(const std::string& resource) const;
+  bool has_failed(const std::string& resource) const { return failed_.contains(resource); }
   /// Whether the resource may have died without the cluster's knowledge.
   bool may_be_overlooked(const std::string& resource) const;
   /// The nodes on which the cluster must assume that the resource has started.

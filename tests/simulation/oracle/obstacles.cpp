@@ -41,13 +41,21 @@ bool has_disabled_device(const World& world) {
          });
 }
 
+/// Only the stop of its container fences a guest. As in Pacemaker, starts wait for that fencing.
+bool has_stuck_container(const World& world, NodeId guest) {
+  const Plan* plan = world.plans.last();
+  return plan != nullptr && world.failures.has_failed(container_of(guest)) &&
+         !plan->configuration->manages(container_of(guest));
+}
+
 Exception unrecoverable_remote(World& world, const NodeSet& members) {
   // The watchdog of a remote node is known only while that node is connected.
-  const bool is_remote_unfenceable =
-      (has_watchdog(world.scenario) || world.scenario.has("unfenceable-remotes")) &&
-      std::ranges::any_of(world.remotes, [](const auto& entry) {
-        return entry.first >= kFirstRemoteNode && !entry.second.daemon;
-      });
+  const bool lacks_device =
+      has_watchdog(world.scenario) || world.scenario.has("unfenceable-remotes");
+  const bool is_remote_unfenceable = std::ranges::any_of(world.remotes, [&](const auto& entry) {
+    return entry.first >= kFirstRemoteNode ? lacks_device && !entry.second.daemon
+                                           : has_stuck_container(world, entry.first);
+  });
   // A fencing that fails at its second device leaves its target online without a path to the
   // data.
   const std::size_t paths = fabric_devices(world.scenario).size();
