@@ -61,6 +61,8 @@ struct Situation {
   std::vector<UnseenHost> unseen_hosts{};
   /// A cluster node was lost, and its remote nodes are neither connected nor fenced yet.
   bool has_uncertain_remotes = false;
+  /// A member runs 0.3.0 or earlier, so the history shows an instance as unpromoted after a reload.
+  bool reloads_hide_roles = false;
   Fencings fencings{};
   Migrations migrations{};
 };

@@ -467,6 +467,7 @@ planner::Situation DesignatedController::situation(bool alone) {
                            .restarted = own.unprobed_remotes,
                            .unseen_hosts = unseen_hosts(node_),
                            .has_uncertain_remotes = holds_starts_,
+                           .reloads_hide_roles = !node_.supports(Feature::lasting_evidence),
                            .fencings = fencer_.state_for_plan(),
                            .migrations = migrations_};
   for (const auto& [id, member] : node_.nodes().members()) {
