@@ -55,7 +55,7 @@ KNOWN_DIFFERENCES = (
                     r"Unmanaged instance P:\d+ will be left promoted[^\n]*\n[^\n]*Actions: Demote +P:\d+",
                     ("P",), "", "promote demote"),
     KnownDifference("After a failed start, Pacemaker demotes an instance because of a monitor that had run before its last stop",
-                    r"Result of start operation for P on \w+: error.*Actions: Stop +P:\d+ +\( +Promoted",
+                    r"\(error\) was recorded for start of P:\d+.*Actions: Stop +P:\d+ +\( +Promoted",
                     ("P",), "start stop", "start demote stop"),
     KnownDifference("Pacemaker demotes an instance in favor of a fenced remote node that it cannot reach yet",
                     r"Actions: Demote +P:\d+ [^\n]*\n[^\n]*Actions: Promote +P:\d+ +\( +Stopped -> Promoted far1",
