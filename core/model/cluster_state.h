@@ -121,6 +121,8 @@ enum class Health { red, yellow, green };
 struct UnprobedResource {
   int resource = -1;          ///< for an anonymous clone, a member of any instance
   bool is_refreshed = false;  ///< an administrator has erased the history
+  /// A monitor was in flight when the history was erased. Its result does not replace the probe.
+  bool has_only_monitors = false;
 };
 
 struct NodeState {

@@ -275,7 +275,7 @@ class Probes {
   /// The options that save probes assume that the cluster remembers what it has started.
   void require_probe(const model::UnprobedResource& unprobed, int node) {
     const int index = probed_member(unprobed.resource, node);
-    if (is_known(index, node)) {
+    if (is_known(index, node) && !unprobed.has_only_monitors) {
       return;
     }
     if (!may_survive(node) && waits_for_guest(index, node)) {

@@ -41,6 +41,13 @@ bool is_assumed_active(Reading& reading, pugi::xml_node history, int node) {
          (!can_be_probed(reading, node) || is_true(attr(reading.cib, cib::kUnprobedAreActive)));
 }
 
+bool has_only_monitors(pugi::xml_node history) {
+  const auto is_not_recurring = [](pugi::xml_node entry) {
+    return entry.attribute("interval").as_llong() == 0;
+  };
+  return history.child("lrm_rsc_op") && !history.find_child(is_not_recurring);
+}
+
 void read_mark(Reading& reading, pugi::xml_node xml, int node) {
   const std::string name = attr(xml, "id");
   const bool is_assumed = is_assumed_active(reading, xml, node);
@@ -56,7 +63,9 @@ void read_mark(Reading& reading, pugi::xml_node xml, int node) {
     HistoryReading(reading, index, node).assume_active(!xml.attribute(cib::kMayBePromoted).empty());
   } else if (can_be_probed(reading, node)) {
     reading.node(node).unprobed.push_back(
-        {.resource = index, .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh)});
+        {.resource = index,
+         .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh),
+         .has_only_monitors = has_only_monitors(xml)});
   }
 }
 
