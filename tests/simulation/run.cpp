@@ -138,8 +138,7 @@ class Run {
   NodeSet quorate_members() {
     NodeSet members;
     for (const Node& node : world_.nodes) {
-      if (node.daemon && node.is_enabled() && world_.corosync.is_quorate(node.id) &&
-          !(node.is_alone() && (node.cut_off_since_boot || node.deserves_fencing))) {
+      if (node.daemon && node.is_enabled() && world_.corosync.is_quorate(node.id)) {
         members.insert(node.id);
       }
     }
@@ -218,19 +217,14 @@ class Run {
 
   /// Names a reason why the cluster could act although only a daemon restarts.
   Exception other_reason_to_act() {
-    // The probes after a restart would then find a stopped resource.
-    const bool may_have_died_unseen = world_.so_far.sets("service-crash") &&
-                                      !world_.plans.configurations().back().manages_everything();
     const bool is_complete = quorate_members() == world_.corosync.nodelist();
     const bool is_settled =
         is_complete && !world_.administrator.is_busy() && world_.oracle.is_quiet() &&
         std::ranges::all_of(lasting_checks(true), &std::string::empty, &Check::defect);
-    return first_of(
-        {{!is_complete, "a node is missing"},
-         {world_.failures.needs_cleanup() || may_have_died_unseen, "a failure may last"},
-         {!world_.causes.is_restart_seamless(),
-          "an option or a release before 0.3.0 lets a restart move resources"},
-         {!is_settled, "the cluster has not settled"}});
+    return first_of({{!is_complete, "a node is missing"},
+                     {!world_.causes.is_restart_seamless(),
+                      "an option or a release before 0.3.0 lets a restart move resources"},
+                     {!is_settled, "the cluster has not settled"}});
   }
 
   void restart_in_quiet(Node& node) {

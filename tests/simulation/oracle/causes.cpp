@@ -147,26 +147,15 @@ void Causes::on_command(Node& node, const Args& args) {
     std::ranges::for_each(failed_nodes_, [this](NodeId id) { condemn(id); });
   }
   if (args[0] == "restart" || args[0] == "upgrade") {
-    // The watchdog of a remote node expires if no daemon reconnects in time.
-    const bool starves_watchdog =
-        has_watchdog(world_.scenario) && !world_.remotes.empty() && args.back() == "--all";
     // 0.1.0 shuts down for a restart. As in Pacemaker, a node that leaves unmanaged resources
     // behind is fenced when they are managed again.
     const bool leaves_resources = node.daemon && node.daemon->level() == 0 &&
                                   !world_.plans.configurations().empty() &&
                                   !world_.plans.configurations().back().manages_everything();
-    if (starves_watchdog || leaves_resources) {
+    if (leaves_resources) {
       world_.oracle.on_fault(Duration{0});
     }
-    // 0.3.0 acts on the dependents of a resource before its probe on a remote node has ended.
-    const bool outruns_probes =
-        args[0] == "restart" && args.back() == "--all" && !world_.remotes.empty() &&
-        std::ranges::any_of(world_.nodes, [](const Node& each) {
-          return each.daemon &&
-                 !supports(each.daemon->level(), controller::Feature::lasting_evidence);
-        });
-    moves_everything_ = moves_everything_ || outruns_probes;
-    if (starves_watchdog || !is_restart_seamless()) {
+    if (!is_restart_seamless()) {
       add_cluster(Duration{0});
     }
   } else if (is_harmless(args)) {

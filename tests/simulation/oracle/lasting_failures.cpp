@@ -64,10 +64,6 @@ void LastingFailures::on_action(const Node& node, const model::ActionRequest& re
                                 const model::ActionOutcome& outcome) {
   const std::string& action = request.action;
   const TimePoint end = world_.loop.now() + outcome.took;
-  // The service of an interrupted start may come up later, and only a probe after that finds it.
-  if (action == "start" && overlooks_failures(world_.scenario)) {
-    last_failure_ = std::max(last_failure_, end);
-  }
   const bool failed = outcome.exit_code != model::kOcfOk;
   const bool blocks = action == "stop" && !can_fence(world_.scenario);
   const bool bans = action == "start" && keeps_bans(world_.scenario) &&

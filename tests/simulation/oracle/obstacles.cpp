@@ -56,15 +56,8 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
     return entry.first >= kFirstRemoteNode ? lacks_device && !entry.second.daemon
                                            : has_stuck_container(world, entry.first);
   });
-  // A fencing that fails at its second device leaves its target online without a path to the
-  // data.
-  const std::size_t paths = fabric_devices(world.scenario).size();
-  const bool is_partly_fenced =
-      paths > 1 && std::ranges::any_of(world.remotes, [&](const auto& entry) {
-        return entry.second.cut_off_since_boot &&
-               (entry.second.switched_off.size() < paths || world.scenario.sets("device-error"));
-      });
-  // So does a fencing that no member remembers. The simulated monitors do not notice that.
+  // A fencing that no member remembers leaves its target online without a path to the data. The
+  // simulated monitors do not notice that.
   const bool is_fencing_forgotten = std::ranges::any_of(world.remotes, [&](const auto& entry) {
     const Node& remote = entry.second;
     return remote.cut_off_since_boot && !remote.services.empty() &&
@@ -72,18 +65,12 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
              return world.node(id).daemon_started_at > remote.cut_off_at;
            });
   });
-  // 0.3.0 repeats its actions on an unreachable remote node in maintenance.
-  const bool awaits_remote =
-      world.scenario.has("old-level") && world.administrator.restricts_resources() &&
-      std::ranges::any_of(world.remotes, [](const auto& entry) { return !entry.second.daemon; });
   // With this option, the cluster does not fence a remote node whose connection has failed.
   const bool is_remote_blocked = world.scenario.sets("on-fail=block") &&
                                  std::ranges::any_of(world.remotes, [](const auto& entry) {
                                    return entry.first >= kFirstRemoteNode && !entry.second.is_up();
                                  });
   return first_of({{is_remote_blocked, "a remote node is down, with on-fail=block"},
-                   {awaits_remote, "a remote node is down in maintenance, with 0.3.0"},
-                   {is_partly_fenced, "a remote node is partly fenced"},
                    {is_fencing_forgotten, "no member remembers the fencing of a remote node"},
                    {is_remote_unfenceable, "a lost remote node cannot be fenced"}});
 }
@@ -118,18 +105,8 @@ Exception obstacle_of(World& world, const NodeSet& members) {
   const bool has_configuration = std::ranges::any_of(members, [&](NodeId id) {
     return id <= node_count(world.scenario) && !world.node(id).is_store_damaged();
   });
-  // Until the upgrade to 0.3.0 is complete, failures are dated by the clock of their node.
-  const bool mixes_clocks =
-      std::ranges::any_of(members,
-                          [&](NodeId id) {
-                            return !controller::supports(world.node(id).daemon->level(),
-                                                         controller::Feature::heartbeats);
-                          }) &&
-      std::ranges::any_of(members,
-                          [&](NodeId id) { return world.node(id).clock_skew != Duration{0}; });
   const Exception of_remote = unrecoverable_remote(world, members);
   return first_of({{has_first_release, "a node runs 0.1.0"},
-                   {mixes_clocks, "clocks differ, with 0.2.0"},
                    {is_cut_off, "a member has lost its storage"},
                    {has_disabled_device(world), "a fence device is disabled"},
                    {!has_configuration, "no member has the configuration"},

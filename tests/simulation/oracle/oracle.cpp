@@ -261,8 +261,7 @@ void Oracle::check_stored(const std::string& evidence) {
       without.insert(id);
     }
   }
-  const bool quorum_shrinks = world_.scenario.setting("quorum") == "last_man_standing";
-  const bool is_safe = without.size() <= (quorum_shrinks ? all.size() - 1 : all.size() / 2);
+  const bool is_safe = without.size() <= all.size() / 2;
   report("durability", is_safe ? ""
                                : formatted("`{}` is acknowledged before it is on the disks of {}",
                                            acknowledged_.at(evidence), list_of(without)));
@@ -307,16 +306,10 @@ Checks Oracle::check_disks(const NodeSet& nodes) const {
 }
 
 Checks Oracle::check_created(const Configuration& configuration) const {
-  // Stopped nodes may have the only copies of a new resource; the final check requires it.
-  const bool any_stopped = std::ranges::any_of(
-      world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
   Checks checks;
   for (const std::string& id : created_) {
     checks.push_back(
-        {"recovery",
-         {},
-         configuration.primitives.contains(id) ? "" : id + " is not configured",
-         any_stopped ? "a stopped node may have the only copy of a new resource" : ""});
+        {"recovery", {}, configuration.primitives.contains(id) ? "" : id + " is not configured"});
   }
   return checks;
 }

@@ -18,7 +18,7 @@ bool is_steady(World& world, NodeId id, const Plan& plan) {
   const Node& node = world.node(id);
   // A partition without quorum does not control remote nodes.
   const auto is_undisturbed = [&](const Node& each) { return each.disturbed_until < plan.time; };
-  return node.daemon && node.reaches_data() && !node.cut_off_since_boot && is_undisturbed(node) &&
+  return node.daemon && !node.cut_off_since_boot && is_undisturbed(node) &&
          (!node.is_remote() || std::ranges::all_of(world.nodes, is_undisturbed));
 }
 
