@@ -4,10 +4,11 @@
 from dataclasses import dataclass
 from typing import Callable
 
-from .managed_cluster import WITNESS
+from .managed_cluster import PACEMAKER, WITNESS
 
 SINGLES = ("A", "B", "G1", "G2")
 MOVABLE = ("A", "B", "G")
+MAINTENANCE = "crm_attribute -t crm_config -n maintenance-mode"
 
 
 def _nvpairs(kind, owner, values):
@@ -55,6 +56,19 @@ class Step:
 
 def _command(line):
     return Step(line, lambda cluster: cluster.run(line))
+
+
+def _refresh(resource):
+    """Pacemaker stops the dependents of a refreshed resource until its probes end, unless the cluster is in maintenance mode. mainstay
+    must not stop them in any mode, so only Pacemaker gets that protection."""
+    refresh = _command(f"crm_resource --refresh -r {resource}")
+    protected = _procedure(f"{MAINTENANCE} -v true", refresh, f"{MAINTENANCE} -v false")
+
+    def apply(cluster):
+        needs_protection = cluster.manager is PACEMAKER and cluster.run(f"{MAINTENANCE} -G -q", check=False).out.strip() != "true"
+        (protected if needs_protection else refresh).apply(cluster)
+
+    return Step(refresh.text, apply)
 
 
 def _crash(cluster, resource, node):
@@ -106,8 +120,7 @@ def commands(dice, cluster):
         f"crm_resource --clear -r {movable}",
         f"crm_resource --meta -r {dice.choice((*MOVABLE, 'C-clone'))} -p target-role -v Stopped",
         f"crm_resource -r {single} -p colour -v c{dice.randrange(1000)}",
-        "crm_resource --cleanup",
-        f"crm_resource --refresh -r {movable}")]
+        "crm_resource --cleanup")] + [_refresh(movable)]
     absent = [name for name in cluster.lab.hosts if name not in cluster.members]
     if absent:
         return steps + 6 * [Step(f"start {absent[0]}", lambda each: each.start(absent[0]))]
@@ -141,12 +154,11 @@ def procedures(dice, cluster):
     """The usual maintenance procedures."""
     node = dice.choice([name for name in cluster.members if name not in cluster.remotes])
     resource = dice.choice((*SINGLES, "P"))
-    whole = "crm_attribute -t crm_config -n maintenance-mode -v {}"
-    frames = [(whole.format("true"), whole.format("false"))] + [
+    frames = [(f"{MAINTENANCE} -v true", f"{MAINTENANCE} -v false")] + [
         (f"crm_resource --meta -r {resource} -p {name} -v {value}", f"crm_resource --meta -r {resource} -d {name}")
         for name, value in (("is-managed", "false"), ("maintenance", "true"))]
     update = f"crm_resource -r {resource} -p colour -v c{dice.randrange(1000)}"
-    refresh, cleanup = f"crm_resource --refresh -r {resource}", f"crm_resource --cleanup -r {resource}"
+    refresh, cleanup = _refresh(resource), f"crm_resource --cleanup -r {resource}"
     begin, end = dice.choice(frames)
     steps = [_procedure(begin, *work, end) for work in ((refresh,), (update, refresh), (update, refresh, cleanup), (update, cleanup))]
     steps.append(_procedure(f"crm_standby -N {node} -v on", f"crm_standby -N {node} -v off"))

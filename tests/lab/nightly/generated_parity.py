@@ -47,10 +47,6 @@ KNOWN_DIFFERENCES = (
     KnownDifference("Pacemaker omits the restart for new parameters if the transition is aborted after the demotion",
                     r"Restart +P:\d+ [^\n]*due to resource definition change.*P_demote_0.*Transition \d+ [^\n]*: Stopped",
                     ("P",), "demote stop start promote", "demote promote"),
-    KnownDifference("Pacemaker stops the dependents of a refreshed resource until it has probed that resource again",
-                    r"Initiating stop operation [AB]_stop_0.*(P_monitor_0 on \w+\): expected 'not running' but got 'promoted'"
-                    r"|A_monitor_0 on \w+\): expected 'not running' but got 'ok')",
-                    ("A", "B"), "", "stop start"),
     KnownDifference("Pacemaker promotes a second instance before it has probed a node that has rejoined in maintenance mode",
                     r"Unmanaged instance P:\d+ will be left promoted[^\n]*\n[^\n]*Actions: Demote +P:\d+",
                     ("P",), "", "promote demote"),
