@@ -8,6 +8,8 @@ from .managed_cluster import WITNESS
 
 # An action outlasts the write of its score, so that both managers abort the transition at the same point.
 DURATIONS = (1.5, 2.3, 3.1)
+# So does an action of the dependent, which may begin together with that write. Its move ends before any of those actions.
+DEPENDENT_DURATION = 0.5
 KINDS = ("start", "monitor", "promote", "demote",
          *(f"{when}-{task}" for when in ("pre", "post") for task in ("start", "stop", "promote", "demote")))
 
@@ -18,7 +20,8 @@ def configuration(dice, nodes):
     operations = ('<op id="P-monitor" name="monitor" interval="5s"/><op id="P-promoted" name="monitor" interval="6s" role="Promoted"/>')
     resources = (f'<clone id="P-clone"><meta_attributes id="P-meta">{meta}</meta_attributes>'
                  f'<primitive id="P" class="ocf" provider="lab" type="Witness"><operations>{operations}</operations></primitive></clone>'
-                 '<primitive id="A" class="ocf" provider="lab" type="Witness"/>')
+                 '<primitive id="A" class="ocf" provider="lab" type="Witness"><instance_attributes id="A-instance">'
+                 f'<nvpair id="A-pause" name="pause" value="{DEPENDENT_DURATION}"/></instance_attributes></primitive>')
     constraints = '<rsc_colocation id="A-with-P" rsc="A" with-rsc="P-clone" with-rsc-role="Promoted" score="INFINITY"/>'
     if dice.random() < 0.7:
         constraints += '<rsc_order id="P-then-A" first="P-clone" first-action="promote" then="A" then-action="start"/>'

@@ -55,7 +55,7 @@ KNOWN_DIFFERENCES = (
                     ("P",), "start stop", "start demote stop"),
     KnownDifference("Pacemaker demotes an instance in favor of a fenced remote node that it cannot reach yet",
                     r"Actions: Demote +P:\d+ [^\n]*\n[^\n]*Actions: Promote +P:\d+ +\( +Stopped -> Promoted far1",
-                    ("P",), "promote", "promote demote promote"))
+                    ("P",), "", "demote promote"))
 
 
 def has_stale_monitor(cluster):
