@@ -335,10 +335,9 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
       static_cast<void>(keep(action.resource, entry_of(action)));
     } else if (done && exit_code == model::kOcfNotRunning) {
       forget(action.resource);
-    } else if (const auto policy = action.meta.find("on-fail");
-               policy != action.meta.end() &&
-               (policy->second == "block" || policy->second == "ignore")) {
-      // No stop will follow. The next probe must get the agent's own result.
+    } else if (status != model::OperationStatus::cancelled) {
+      // The cluster now has the failure. Its policy may forbid a stop, so the probe after a cleanup
+      // must get the agent's own result.
       unreported_.erase(action.resource);
     }
   } else if (effect == Effect::reloads && good) {

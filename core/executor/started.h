@@ -89,8 +89,8 @@ class StartedResources {
   Files& files_;
   std::string directory_;
   std::unordered_map<std::string, Started> entries_;
-  /// Resources with an unfinished action of which the cluster has no result. Probes report that
-  /// failure until the resource is stopped.
+  /// Resources with an unfinished action of which the cluster has no result. The next probe
+  /// reports that failure.
   std::unordered_map<std::string, Loss> unreported_;
   std::unordered_set<std::string> unsaved_;  ///< entries whose file could not be written
 };
