@@ -60,7 +60,8 @@ model::TransitionGraph schedule(const model::ClusterState& given, PlacementTrace
 }
 
 model::TransitionGraph schedule_possible(const model::ClusterState& state, PlacementTrace* trace) {
-  model::TransitionGraph graph = schedule(state, trace);
+  const Rules rules{.actions = {.releases_promoted_monitors = true}};
+  model::TransitionGraph graph = schedule(state, trace, rules);
   if (!stands_still(graph)) {
     return graph;
   }
@@ -78,7 +79,7 @@ model::TransitionGraph schedule_possible(const model::ClusterState& state, Place
   if (trace != nullptr) {
     *trace = {trace->detail};
   }
-  return schedule(possible, trace);
+  return schedule(possible, trace, rules);
 }
 
 }  // namespace mainstay::scheduler

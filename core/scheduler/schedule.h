@@ -20,7 +20,8 @@ struct Rules;
 
 /// What the cluster carries out. As Pacemaker's, the graph of schedule() stands still where
 /// orderings contradict each other: nothing moves, not even from a node that is leaving. Then this
-/// leaves out what find_contradictions() names, and warns of it.
+/// leaves out what find_contradictions() names, and warns of it. It also monitors a promoted
+/// instance whose promotion could not be repeated, which Pacemaker leaves unmonitored.
 [[nodiscard]] model::TransitionGraph schedule_possible(const model::ClusterState& state,
                                                        PlacementTrace* trace = nullptr);
 

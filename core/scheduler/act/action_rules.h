@@ -42,6 +42,8 @@ struct ActionRules {
   decltype(&rules::holds_back_start) holds_back_start = rules::holds_back_start;
   decltype(&rules::outlasts_failed_fencing) outlasts_failed_fencing =
       rules::outlasts_failed_fencing;
+  /// In no version of Pacemaker; see release_promoted_monitors().
+  bool releases_promoted_monitors = false;
 };
 
 }  // namespace mainstay::scheduler

@@ -136,10 +136,11 @@ void apply_placed_parameters(Plan& plan);   // those that a container's place de
 void add_probes(Plan& plan);
 void add_resource_actions(Plan& plan);  // the path from each role to the next
 void add_remote_orderings(Plan& plan);
-void add_node_actions(Plan& plan);        // fencing and shutdown
-void apply_orderings(Plan& plan);         // orderings become edges; edges take effect
-void add_notifications(Plan& plan);       // to each instance, now that it is known what happens
-void add_maintenance_update(Plan& plan);  // for remote nodes that do not know of theirs yet
+void add_node_actions(Plan& plan);           // fencing and shutdown
+void apply_orderings(Plan& plan);            // orderings become edges; edges take effect
+void release_promoted_monitors(Plan& plan);  // from promotions that are blocked but not needed
+void add_notifications(Plan& plan);          // to each instance, now that it is known what happens
+void add_maintenance_update(Plan& plan);     // for remote nodes that do not know of theirs yet
 model::TransitionGraph build_graph(const Plan& plan);
 std::vector<model::Decision> summarise(const Plan& plan);
 

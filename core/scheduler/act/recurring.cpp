@@ -2,6 +2,7 @@
 // Recurring actions: those of the role that a resource gets run on its node, those of role Stopped
 // wherever it is not; those that run already and fit no longer are cancelled.
 #include <algorithm>
+#include <iterator>
 
 #include "core/model/operation.h"
 #include "core/model/operation_codes.h"
@@ -170,7 +171,40 @@ class Recurring {
   Role role_;
 };
 
+bool stays_promoted(const Plan& plan, int index, int node) {
+  const auto withdraws = [&](int each) {
+    const Action& action = plan.table[each];
+    return !action.optional && (action.task == task::kDemote || action.task == task::kStop);
+  };
+  return plan.role(index) == Role::promoted && !plan.resource(index).failed && node >= 0 &&
+         plan.current(index) == node && plan.is_online(node) && !plan.is_unclean(node) &&
+         std::ranges::none_of(plan.table.of(index), withdraws);
+}
+
 }  // namespace
+
+/// An asymmetric ordering blocks the promotion of an instance that is already promoted, and with it
+/// the monitor. That instance would stay unmonitored after a probe.
+void release_promoted_monitors(Plan& plan) {
+  for (int index = 0; index < plan.table.size(); ++index) {
+    Action& monitor = plan.table[index];
+    if (monitor.runnable || monitor.interval == Duration{0} ||
+        monitor.expected_rc != model::kOcfRunningPromoted ||
+        !stays_promoted(plan, monitor.resource, monitor.node)) {
+      continue;
+    }
+    Indices blocking;
+    std::ranges::copy_if(monitor.before, std::back_inserter(blocking), [&](int each) {
+      const Edge& edge = plan.table.edge(each);
+      return has(edge.effects, kFirstBlocksThen) && !plan.table[edge.first].runnable;
+    });
+    if (blocking.size() == 1 &&
+        plan.table[plan.table.edge(blocking.front()).first].task == task::kPromote) {
+      plan.table.edge(blocking.front()).effects = kNone;
+      monitor.runnable = true;
+    }
+  }
+}
 
 void add_recurring_actions(Plan& plan, int index) {
   const model::Resource& resource = plan.resource(index);

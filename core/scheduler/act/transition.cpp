@@ -39,6 +39,9 @@ model::TransitionGraph plan_transition(const model::ClusterState& state, const P
   add_remote_orderings(plan);
   add_node_actions(plan);
   apply_orderings(plan);
+  if (rules.releases_promoted_monitors) {
+    release_promoted_monitors(plan);
+  }
   add_notifications(plan);
   add_maintenance_update(plan);
   model::TransitionGraph graph = build_graph(plan);
