@@ -52,6 +52,15 @@ bool is_refused(model::OperationStatus status, int exit_code) {
            exit_code == model::kOcfErrConfigured));
 }
 
+/// An unfinished activation may still take effect, so no probe disproves it. Only a stop does, if
+/// the probe's policy permits one.
+bool awaits_stop(const Started& entry, const model::ActionRequest& probe) {
+  const auto policy = probe.meta.find("on-fail");
+  const bool forbids_stop =
+      policy != probe.meta.end() && (policy->second == "block" || policy->second == "ignore");
+  return !forbids_stop && entry.unfinished != "stop" && entry.unfinished != "demote";
+}
+
 /// Whether the parameter is the action's, not the resource's. An earlier release does not mark
 /// them, so any parameter that the start lacked is then treated as the action's.
 bool is_own(const model::ActionRequest& action, const std::string& name,
@@ -335,9 +344,10 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
       static_cast<void>(keep(action.resource, entry_of(action)));
     } else if (done && exit_code == model::kOcfNotRunning) {
       forget(action.resource);
-    } else if (status != model::OperationStatus::cancelled) {
-      // The cluster now has the failure. Its policy may forbid a stop, so the probe after a cleanup
-      // must get the agent's own result.
+    } else if (const auto found = entries_.find(action.resource);
+               found != entries_.end() && status != model::OperationStatus::cancelled &&
+               !awaits_stop(found->second, action)) {
+      // The cluster now has the failure. The probe after a cleanup gets the agent's own result.
       unreported_.erase(action.resource);
     }
   } else if (effect == Effect::reloads && good) {

@@ -90,7 +90,7 @@ class StartedResources {
   std::string directory_;
   std::unordered_map<std::string, Started> entries_;
   /// Resources with an unfinished action of which the cluster has no result. The next probe
-  /// reports that failure.
+  /// reports that failure. After an activation, all probes do until the resource is stopped.
   std::unordered_map<std::string, Loss> unreported_;
   std::unordered_set<std::string> unsaved_;  ///< entries whose file could not be written
 };
