@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Checks cluster.pml and remote.pml exhaustively with Spin: the current rules hold, and each weakened rule is refuted.
+"""Checks the models exhaustively with Spin: the current rules hold, and each weakened rule is refuted.
 
 Usage: check.py [--night]. Exit 0 only if every case ends as expected, 77 without Spin.
 """
@@ -15,6 +15,9 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 TWO_NODE, DEVICE, THREE = "N=2 TWO_NODE", "N=2 QUORUM_DEVICE", "N=3"
 HOLDS, REFUTED = "holds", "refuted"
+# The first parameter selects one of these models. The default is cluster.pml.
+MODELS = {"REMOTE": "remote.pml", "RECORDS": "records.pml", "SET": "synchronous_set.pml"}
+SMALL_SET, SMALL_RECORDS = "SET N=2 FAULTS=2 CHANGES=4 COMMITS=2", "RECORDS N=2 FAULTS=2 WRITES=2"
 
 SMALL = (
     (HOLDS, f"{TWO_NODE} FAULTS=1 CHANGES=2"),
@@ -31,6 +34,14 @@ SMALL = (
     (HOLDS, "REMOTE FAULTS=3 ACTIONS=6"),
     # The lost holder of a remote node has sent it a start that the others never received.
     (REFUTED, "REMOTE FAULTS=1 ACTIONS=3 NO_UNCERTAINTY"),
+    (HOLDS, "RECORDS N=2 FAULTS=1 WRITES=2 FORCINGS=1"),
+    (HOLDS, "RECORDS N=3 FAULTS=1 WRITES=1"),
+    *((REFUTED, f"{SMALL_RECORDS} {rule}") for rule in ("NO_FENCING", "ANY_SURVIVOR", "NO_TERMS")),
+    (HOLDS, SMALL_SET),
+    (HOLDS, "SET N=3 FAULTS=1 CHANGES=4 COMMITS=1"),
+    *((REFUTED, f"{SMALL_SET} {rule}") for rule in (
+        "NO_CANDIDATES", "NO_CONFIRMATION", "OLD_BARRIER", "NO_FLUSH", "EARLY_RELEASE", "PROMOTE_ANY", "EARLY_PROMOTION", "NO_LIST",
+        "REPAIR_CANDIDATE")),
 )
 NIGHT = (
     (HOLDS, "REMOTE FAULTS=8 ACTIONS=16"),
@@ -53,6 +64,15 @@ NIGHT = (
     # Two nodes that have lost their stores confirm an empty configuration.
     (REFUTED, f"{THREE} FAULTS=3 CHANGES=1 STORE_LOSS OLD_WITNESSES"),
     (REFUTED, f"{TWO_NODE} FAULTS=1 CHANGES=0 NO_FENCING"),
+    *((HOLDS, f"RECORDS {bounds}") for bounds in (
+        "N=2 FAULTS=3 WRITES=2", "N=2 FAULTS=2 WRITES=2 FORCINGS=2", "N=2 FAULTS=3 WRITES=1 STORE_LOSS",
+        "N=2 FAULTS=2 WRITES=2 FORCINGS=1 STORE_LOSS", "N=3 FAULTS=2 WRITES=2", "N=3 FAULTS=3 WRITES=1",
+        "N=3 FAULTS=2 WRITES=1 STORE_LOSS", "N=3 FAULTS=1 WRITES=2 FORCINGS=1", "N=4 FAULTS=1 WRITES=1")),
+    *((REFUTED, f"{SMALL_RECORDS} {rule}") for rule in (
+        "STORE_LOSS ANY_WITNESS", "FORCINGS=1 NO_TAKEOVERS", "FORCINGS=1 ANY_ORIGIN", "FORCINGS=2 NO_CONFLICTS")),
+    (REFUTED, "RECORDS N=3 FAULTS=3 WRITES=1 NO_PROMISE"),
+    (HOLDS, "SET N=2 FAULTS=4 CHANGES=8 COMMITS=3"),
+    (HOLDS, "SET N=3 FAULTS=2 CHANGES=6 COMMITS=2"),
 )
 
 
@@ -62,7 +82,7 @@ def verify(parameters, optimization):
         def run(*command):
             return subprocess.run(command, cwd=directory, check=True, stdout=subprocess.PIPE, text=True).stdout
 
-        model = "remote.pml" if "REMOTE" in parameters else "cluster.pml"
+        model = MODELS.get(parameters.split()[0], "cluster.pml")
         shutil.copy(os.path.join(HERE, model), directory)
         run("spin", *(f"-D{name}" for name in parameters.split()), "-a", model)
         run("gcc", optimization, "-w", "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=8000", "-o", "pan", "pan.c")
