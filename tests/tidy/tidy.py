@@ -42,6 +42,7 @@ LAYERS = {
     "core/fencing": CIB + ["core/scheduler"],
     "core/planner": CIB,
     "core/healing": CIB + ["core/scheduler"],
+    "core/records": BASE,
     "core/timer": VALUES,
     "core/os": BASE + ["core/timer"],
     "core/controller": DECISIONS,
