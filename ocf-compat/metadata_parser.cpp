@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "core/agent/mainstay_agent.h"
+#include "core/base/words.h"
 
 namespace mainstay::ocf {
 namespace {
@@ -110,6 +111,20 @@ agent::ActionInfo action(const pugi::xml_node& node) {
   return info;
 }
 
+void read_extensions(const pugi::xml_node& special, agent::AgentInfo& info) {
+  for (agent::ParameterInfo& parameter : info.parameters) {
+    parameter.secret =
+        !special.find_child_by_attribute("secret", "name", parameter.name.c_str()).empty();
+  }
+  for (agent::ActionInfo& action : info.actions) {
+    const pugi::xml_node command =
+        special.find_child_by_attribute("command", "name", action.name.c_str());
+    action.description = trimmed(command.child_value());
+    action.arguments = split_at_spaces(command.attribute("arguments").value());
+    action.destructive = flag(command, "destructive");
+  }
+}
+
 }  // namespace
 
 std::optional<Duration> parse_interval(std::string_view text) {
@@ -167,6 +182,7 @@ Result<agent::AgentInfo> parse_metadata(std::string_view xml) {
   for (const pugi::xml_node& node : root.child("actions").children("action")) {
     info.actions.push_back(action(node));
   }
+  read_extensions(root.find_child_by_attribute("special", "tag", "mainstay"), info);
   return info;
 }
 

@@ -8,8 +8,8 @@ target_include_directories(mainstay_agent_header INTERFACE
 mainstay_library(agent SOURCES agent_call.cpp agent_info.cpp fence_call.cpp metadata_xml.cpp
   DEPENDS mainstay_base mainstay_agent_header)
 # Plugins outside of the tree say <mainstay/agent.h>.
-foreach(header agent agent_abi agent_attributes agent_c agent_descriptor agent_partial agent_process agent_program agent_readiness
-               agent_service agent_start_record agent_tools agent_values agent_watch)
+foreach(header agent agent_abi agent_attributes agent_c agent_descriptor agent_job agent_partial agent_process agent_program
+               agent_readiness agent_record agent_scope agent_service agent_start_record agent_tools agent_values agent_watch)
   file(READ mainstay_${header}.h text)
   string(REGEX REPLACE "\"core/agent/mainstay_(agent[a-z_]*.h)\"" "<mainstay/\\1>" text "${text}")
   file(CONFIGURE OUTPUT ${header}.h CONTENT "${text}" @ONLY)

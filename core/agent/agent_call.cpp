@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/agent/agent_call.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <exception>
@@ -8,6 +9,7 @@
 
 #include "core/agent/plugin_table.h"
 #include "core/base/format.h"
+#include "core/base/words.h"
 
 namespace mainstay::agent {
 namespace {
@@ -62,6 +64,20 @@ void forward_attribute(void* host, const char* name, const char* value, std::int
     (*sinks.attributes)(name, value == nullptr ? std::nullopt : std::optional<std::string>(value),
                         std::chrono::milliseconds(dampening));
   }
+}
+
+const abi::RecordView* forward_read(void* host) {
+  return &static_cast<const Sinks*>(host)->call.records->read();
+}
+
+std::int32_t forward_write(void* host, const char* expected, const char* value,
+                           std::int32_t is_takeover, std::int64_t limit_ms, const char** text) {
+  return static_cast<std::int32_t>(static_cast<const Sinks*>(host)->call.records->write(
+      expected, value, is_takeover != 0, std::chrono::milliseconds(limit_ms), text));
+}
+
+void forward_share(void* host, const char* text) {
+  static_cast<const Sinks*>(host)->call.records->share(text);
 }
 
 /// A reason is one line: what follows a line break is another matter.
@@ -127,6 +143,13 @@ class Input {
     input_.set_detail = &forward_detail;
     input_.is_cancelled = &is_cancelled;
     input_.script = call.script ? call.script->c_str() : nullptr;
+    if (call.records != nullptr) {
+      input_.read_record = &forward_read;
+      input_.write_record = &forward_write;
+      input_.share = &forward_share;
+    }
+    input_.ocf_program = call.ocf_program;
+    input_.plugin_file = call.plugin_file;
     input_.set_attribute = attributes != nullptr && *attributes ? &forward_attribute : nullptr;
   }
   const abi::ActionInput* get() const { return &input_; }
@@ -173,20 +196,28 @@ ActionResult contained(Work work) {
 
 namespace {
 
-/// The first required parameter that is not given; null if none lacks. Only before something is
-/// begun: a resource that was started with other parameters must still be seen and stopped.
-const char* missing_parameter(const abi::Plugin& plugin, const AgentCall& call) {
+/// The first parameter that is missing or has a value that is not allowed; empty if there is none.
+/// Only before something is begun: a resource that was started with other parameters must still be
+/// seen and stopped.
+std::string invalid_parameter(const abi::Plugin& plugin, const AgentCall& call) {
   if (call.action != "start" && call.action != "validate-all") {
-    return nullptr;
+    return {};
   }
   for (std::uint64_t i = 0; i < plugin.parameter_count; ++i) {
-    const Parameter& parameter = parameter_at(plugin, i);
+    const Parameter parameter = parameter_at(plugin, i);
     const auto given = call.parameters.find(parameter.name);
-    if (parameter.required && (given == call.parameters.end() || given->second.empty())) {
-      return parameter.name;
+    if (given == call.parameters.end() || given->second.empty()) {
+      if (parameter.required) {
+        return formatted("parameter {} is required", parameter.name);
+      }
+    } else if (const auto allowed =
+                   split_at_spaces(parameter.values != nullptr ? parameter.values : "");
+               !allowed.empty() && std::ranges::count(allowed, given->second) == 0) {
+      return formatted("parameter {} must be one of these: {}", parameter.name,
+                       join(allowed, ", "));
     }
   }
-  return nullptr;
+  return {};
 }
 
 }  // namespace
@@ -201,8 +232,8 @@ bool PluginInstance::make(abi::ActionOutput* output) {
 ActionResult PluginInstance::run(const AgentCall& call, const LogSink& log,
                                  const AttributeSink& attributes) {
   return contained([&] {
-    if (const char* missing = missing_parameter(*plugin_, call)) {
-      return ActionResult::misconfigured(formatted("parameter {} is required", missing));
+    if (std::string invalid = invalid_parameter(*plugin_, call); !invalid.empty()) {
+      return ActionResult::misconfigured(std::move(invalid));
     }
     const Input input(call, log, &attributes);
     Output output;
@@ -242,6 +273,17 @@ void PluginInstance::unwatch(void* watch) {
   });
 }
 
+std::vector<std::string> declared_secrets(const abi::Plugin& plugin, const AgentCall& call) {
+  std::vector<std::string> secrets;
+  for (std::uint64_t i = 0; i < plugin.parameter_count; ++i) {
+    const Parameter parameter = parameter_at(plugin, i);
+    if (parameter.secret && call.parameters.contains(parameter.name)) {
+      secrets.push_back(call.parameters.at(parameter.name));
+    }
+  }
+  return secrets;
+}
+
 std::string version_mismatch(std::uint32_t version) {
   return formatted(
       "the plugin uses agent ABI version {}, but this agent host requires version {}. Rebuild the "
@@ -268,9 +310,10 @@ std::string defect(const abi::Plugin& plugin) {
   }
   const bool parameters_fit =
       plugin.parameter_count == 0 ||
-      (plugin.parameters != nullptr && plugin.parameter_size >= sizeof(Parameter));
-  const bool actions_fit = plugin.action_count == 0 ||
-                           (plugin.actions != nullptr && plugin.action_size >= sizeof(Action));
+      (plugin.parameters != nullptr && plugin.parameter_size >= offsetof(Parameter, values));
+  const bool actions_fit =
+      plugin.action_count == 0 ||
+      (plugin.actions != nullptr && plugin.action_size >= offsetof(Action, description));
   // An older plugin's table ends before them.
   const bool has_translations =
       plugin.size >= offsetof(abi::Plugin, try_list_types) && plugin.translation_count > 0;

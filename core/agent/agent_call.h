@@ -21,6 +21,16 @@ using AttributeSink =
                        std::chrono::milliseconds dampening)>;
 using LogSink = std::function<void(LogSeverity, const std::string&)>;
 
+/// The functions of abi::ActionInput for the record, during one action.
+class RecordAccess {
+ public:
+  virtual ~RecordAccess() = default;
+  virtual const abi::RecordView& read() = 0;
+  virtual WriteOutcome write(const char* expected, const char* value, bool is_takeover,
+                             std::chrono::milliseconds limit, const char** text) = 0;
+  virtual void share(const char* text) = 0;
+};
+
 /// An action to run. `deadline` is when it must be done; the timeout is what the agent is told.
 struct AgentCall {
   std::string action;
@@ -39,6 +49,9 @@ struct AgentCall {
   std::function<void(std::string_view name, std::string_view value)> on_detail = {};
   std::function<bool()> is_cancelled = {};
   std::shared_ptr<const std::string> script = {};  ///< see abi::ActionInput
+  RecordAccess* records = nullptr;
+  const char* ocf_program = nullptr;  ///< see abi::ActionInput
+  const char* plugin_file = nullptr;
 
   /// OCF_CHECK_LEVEL, given as a parameter or as a meta value; 0 if it is neither or no number.
   int check_level() const;
@@ -75,6 +88,9 @@ class PluginInstance {
   const abi::Plugin* plugin_;
   void* object_ = nullptr;
 };
+
+/// The values of the parameters that the plugin declares as secret.
+std::vector<std::string> declared_secrets(const abi::Plugin& plugin, const AgentCall& call);
 
 /// Empty if the table can be used, else what is wrong with it.
 std::string defect(const abi::Plugin& plugin);

@@ -3,6 +3,7 @@
 
 #include "core/agent/mainstay_agent.h"
 #include "core/agent/plugin_table.h"
+#include "core/base/words.h"
 
 namespace mainstay::agent {
 namespace {
@@ -39,6 +40,9 @@ ParameterInfo describe(const Parameter& parameter) {
   info.replaced_with = text(parameter.replaced_with);
   info.shortdesc = text(parameter.shortdesc);
   info.longdesc = text(parameter.longdesc);
+  info.options = split_at_spaces(text(parameter.values));
+  info.type = info.options.empty() ? info.type : "select";
+  info.secret = parameter.secret;
   return info;
 }
 
@@ -51,6 +55,9 @@ ActionInfo describe(const Action& action) {
     info.depth = action.depth;
   }
   info.role = text(action.role);
+  info.description = text(action.description);
+  info.arguments = split_at_spaces(text(action.arguments));
+  info.destructive = action.destructive;
   return info;
 }
 

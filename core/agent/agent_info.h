@@ -27,6 +27,7 @@ struct ParameterInfo {
   std::string shortdesc = {};
   std::string longdesc = {};
   std::vector<std::string> options = {};  ///< of type "select"
+  bool secret = false;
   bool operator==(const ParameterInfo&) const = default;
 };
 
@@ -37,8 +38,11 @@ struct ActionInfo {
   std::optional<int> depth = {};
   std::optional<Duration> start_delay = {};
   std::string role = {};
-  bool automatic = false;  ///< of a fence agent's "on": a node must be unfenced when it joins
-  bool on_target = false;  ///< of a fence agent: only the target may run the action
+  bool automatic = false;        ///< of a fence agent's "on": a node must be unfenced when it joins
+  bool on_target = false;        ///< of a fence agent: only the target may run the action
+  std::string description = {};  ///< not empty for a command that administrators run
+  std::vector<std::string> arguments = {};
+  bool destructive = false;
   bool operator==(const ActionInfo&) const = default;
 };
 

@@ -125,6 +125,13 @@ class ActionContext {
     return find({input_.meta, input_.meta_count}, name);
   }
 
+  /// A NAME=VALUE of `mainstay resource action`.
+  std::optional<std::string_view> argument(std::string_view name) const {
+    return meta(std::string(kArgumentPrefix).append(name));
+  }
+  /// For the other headers of the SDK.
+  const abi::ActionInput& input() const { return input_; }
+
   std::chrono::milliseconds timeout() const { return std::chrono::milliseconds(input_.timeout_ms); }
   /// Whoever is not back by then is killed, host and all.
   Clock::time_point deadline() const {

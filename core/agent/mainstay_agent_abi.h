@@ -47,6 +47,24 @@ inline constexpr const char* kDetailFitness = "fit_for_promotion";
 /// The meta attribute of a monitor that a partial plugin must leave to the script.
 inline constexpr const char* kUntestedScript = "mainstay-untested-script";
 
+/// Followed by a name: the meta attribute with an argument of a command.
+inline constexpr const char* kArgumentPrefix = "argument_";
+/// The meta attribute of a background job. Its value is the prefix of the job's files.
+inline constexpr const char* kJobFiles = "jobfiles";
+
+enum class WriteOutcome : std::int32_t {
+  durable = 0,
+  conflict = 1,  ///< the record has another version. Read it again
+  pending = 2,   ///< the write may or may not take effect, and permits nothing
+};
+
+enum class NodeState : std::int32_t {
+  offline = 0,
+  online = 1,
+  /// Its host is a cluster member, but its daemon is not. Its resources may still be running.
+  unattended = 2,
+};
+
 enum class ParameterType : std::int32_t { string = 0, integer = 1, boolean = 2, time = 3 };
 
 enum class LogSeverity : std::int32_t { error = 3, warning = 4, notice = 5, info = 6, debug = 7 };
@@ -62,6 +80,10 @@ struct Parameter {
   bool required = false;
   bool unique = false;
   bool reloadable = false;  ///< a change needs a reload-agent, not a restart
+  // Added later: beyond `parameter_size` in older plugins.
+  /// The allowed values, separated by spaces. A start with any other value fails. Null: any value.
+  const char* values = nullptr;
+  bool secret = false;  ///< the value is removed from logs and from the output of the agent
 };
 
 /// One action that the agent offers, with the least timeout to advise and, for monitors, the
@@ -72,6 +94,12 @@ struct Action {
   std::int64_t interval_ms = 0;
   std::int32_t depth = 0;
   const char* role = nullptr;  ///< "Promoted", "Unpromoted" or none
+  // Added later: beyond `action_size` in older plugins.
+  /// Makes the action a command for administrators (`mainstay resource action`), and describes it.
+  const char* description = nullptr;
+  const char* arguments = nullptr;  ///< the names that the command accepts, separated by spaces
+  /// The command requires --yes. The description must state its consequences.
+  bool destructive = false;
 };
 
 /// The descriptions in another language than English. A null parameter: of the agent itself.
@@ -91,6 +119,28 @@ inline constexpr std::uint32_t kVersion = 1;
 struct NameValue {
   const char* name;
   const char* value;
+};
+
+struct Node {
+  const char* name;
+  const char* address;  ///< on corosync's first link; may be a host name, or empty
+  const char* shared;
+  NodeState state;
+};
+
+/// See RecordView in mainstay_agent_record.h.
+struct RecordView {
+  std::uint32_t size;
+  std::int32_t is_durable;
+  std::int32_t is_managed;
+  std::int32_t is_idle;
+  const char* value;
+  const char* version;
+  const char* obstacle;
+  const char* limitation;
+  const Node* nodes;
+  std::uint64_t node_count;
+  std::uint64_t node_size;
 };
 
 /// Filled by the host; valid during the call.
@@ -125,6 +175,17 @@ struct ActionInput {
   const char* script;
   /// Reports one detail of this instance. See ActionContext::set_detail().
   void (*set_detail)(void* host, const char* name, const char* value);
+  /// The result is valid until the next call. Only one thread may use this and write_record.
+  const RecordView* (*read_record)(void* host);
+  /// Returns a WriteOutcome. `text` receives the new version or the reason, until the next call.
+  std::int32_t (*write_record)(void* host, const char* expected, const char* value,
+                               std::int32_t is_takeover, std::int64_t limit_ms, const char** text);
+  /// Replaces the text that the instances on the other nodes read. An empty text removes it.
+  void (*share)(void* host, const char* text);
+  /// With the arguments `plugin_file`, `type` and an action, this program runs that action in the
+  /// environment of an OCF agent. Both may be null.
+  const char* ocf_program;
+  const char* plugin_file;
 };
 
 /// Memory of the host's; the plugin writes a NUL-terminated reason of at most the capacity.

@@ -76,6 +76,8 @@ struct mainstay_parameter {
   bool required;
   bool unique;
   bool reloadable;
+  const char* values;  ///< the allowed values, separated by spaces; NULL for any value
+  bool secret;         ///< the value is removed from logs and from the output of the agent
 };
 
 struct mainstay_action {
@@ -83,7 +85,10 @@ struct mainstay_action {
   int64_t timeout_ms;
   int64_t interval_ms;
   int32_t depth;
-  const char* role;  ///< "Promoted", "Unpromoted" or NULL
+  const char* role;         ///< "Promoted", "Unpromoted" or NULL
+  const char* description;  ///< not NULL for a command that administrators run
+  const char* arguments;    ///< its names, separated by spaces; the meta values are argument_NAME
+  bool destructive;         ///< the command requires --yes
 };
 
 struct mainstay_translation {
@@ -96,6 +101,40 @@ struct mainstay_translation {
 struct mainstay_name_value {
   const char* name;
   const char* value;
+};
+
+enum mainstay_node_state {
+  MAINSTAY_NODE_OFFLINE = 0,
+  MAINSTAY_NODE_ONLINE = 1,
+  MAINSTAY_NODE_UNATTENDED = 2  ///< its host is a cluster member, but its daemon is not
+};
+
+enum mainstay_write_outcome {
+  MAINSTAY_WRITE_DURABLE = 0,
+  MAINSTAY_WRITE_CONFLICT = 1,
+  MAINSTAY_WRITE_PENDING = 2  ///< the write may or may not take effect, and permits nothing
+};
+
+struct mainstay_node {
+  const char* name;
+  const char* address;
+  const char* shared;
+  int32_t state;  ///< a mainstay_node_state
+};
+
+/// See RecordView in <mainstay/agent_record.h>.
+struct mainstay_record_view {
+  uint32_t size;
+  int32_t is_durable;
+  int32_t is_managed;
+  int32_t is_idle;
+  const char* value;
+  const char* version;
+  const char* obstacle;
+  const char* limitation;
+  const struct mainstay_node* nodes;
+  uint64_t node_count;
+  uint64_t node_size;  ///< the size of one element
 };
 
 /// The agent host owns this structure. It is valid during the call.
@@ -131,6 +170,18 @@ struct mainstay_action_input {
   /// Reports one detail of this instance: "summary", "fit_for_promotion" ("true" or "false"), or a
   /// value with a name of your own. Each monitor must report all its details again.
   void (*set_detail)(void* host, const char* name, const char* value);
+  /// The result is valid until the next call. Only one thread may use this and write_record.
+  const struct mainstay_record_view* (*read_record)(void* host);
+  /// A compare-and-set. Returns a mainstay_write_outcome. `text` receives the new version or the
+  /// reason, until the next call.
+  int32_t (*write_record)(void* host, const char* expected, const char* value, int32_t is_takeover,
+                          int64_t limit_ms, const char** text);
+  /// Replaces the text that the instances on the other nodes read. An empty text removes it.
+  void (*share)(void* host, const char* text);
+  /// With the arguments `plugin_file`, `type` and an action, this program runs that action in the
+  /// environment of an OCF agent. Both may be NULL.
+  const char* ocf_program;
+  const char* plugin_file;
 };
 
 /// The plugin sets the exit code, and may write a NUL-terminated reason of one line.

@@ -8,6 +8,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -35,12 +36,20 @@ struct Credentials {
   std::vector<gid_t> supplementary_groups = {};
 };
 
+/// For a service or a job. 0 means unlimited.
+struct ServiceLimits {
+  std::uint64_t open_files = 65'536;  ///< the service may raise it to 524,288, as under systemd
+  std::uint64_t memory_bytes = 0;
+  std::uint64_t tasks = 0;
+};
+
 /// How a program runs. An empty member keeps the setting of the agent host.
 struct ProgramOptions {
   std::optional<Credentials> credentials = {};
   std::string directory = {};
   std::vector<std::string> environment = {};  ///< the complete environment, as NAME=VALUE
   std::string log_file = {};  ///< receives all output; it is opened with the credentials
+  ServiceLimits limits = {};
 };
 
 struct ProgramResult {
@@ -131,11 +140,15 @@ inline void isolate_child(int output, int errors, int control) {
 /// A program with its options. The constructor allocates everything that the child requires.
 class Launch {
  public:
-  /// `mark`: see marked_processes(); 0 sets none.
-  Launch(CommandLine command, ProgramOptions options, rlim_t mark = 0)
+  /// `mark`: see marked_processes(). With a mark, the program is a service, which has its own
+  /// limits and writes to the journal as `identifier`.
+  Launch(CommandLine command, ProgramOptions options, rlim_t mark = 0,
+         const std::string& identifier = {})
       : command_(std::move(command)),
         options_(std::move(options)),
         mark_(mark),
+        // The unit, the priority and four options follow; see sd_journal_stream_fd(3).
+        journal_header_(identifier + "\n\n6\n0\n0\n0\n0\n"),
         arguments_(pointers_to(command_)),
         environment_(pointers_to(options_.environment)) {
     if (command_.empty()) {
@@ -152,6 +165,8 @@ class Launch {
     if (rlimit locks{}; mark_ != 0 && ::getrlimit(RLIMIT_LOCKS, &locks) == 0) {
       locks.rlim_cur = mark_;
       ::setrlimit(RLIMIT_LOCKS, &locks);
+      apply_limits();
+      write_to_journal();
     }
     if (const auto& ids = options_.credentials;
         ids &&
@@ -199,6 +214,30 @@ class Launch {
  private:
   static constexpr int kExecution = 0, kCredentials = 1, kDirectory = 2, kLogFile = 3, kSteps = 4;
 
+  void apply_limits() const {
+    constexpr rlim_t kSystemdLimit = 524'288;
+    const rlim_t wanted =
+        options_.limits.open_files == 0 ? kSystemdLimit : options_.limits.open_files;
+    rlimit files{wanted, std::max(wanted, kSystemdLimit)};
+    if (::setrlimit(RLIMIT_NOFILE, &files) != 0 && ::getrlimit(RLIMIT_NOFILE, &files) == 0) {
+      files.rlim_cur = std::min(wanted, files.rlim_max);
+      ::setrlimit(RLIMIT_NOFILE, &files);
+    }
+  }
+
+  /// Without a journal, the output stays that of the agent host.
+  void write_to_journal() const {
+    const sockaddr_un address{AF_UNIX, "/run/systemd/journal/stdout"};
+    const Descriptor journal(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+    if (::connect(journal.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) ==
+            0 &&
+        ::send(journal.get(), journal_header_.data(), journal_header_.size(), MSG_NOSIGNAL) > 0 &&
+        ::fcntl(journal.get(), F_SETFL, 0) == 0) {
+      ::dup2(journal.get(), STDOUT_FILENO);
+      ::dup2(journal.get(), STDERR_FILENO);
+    }
+  }
+
   [[noreturn]] static void give_up(int step) {
     send_number(kControlSocket, errno * kSteps + step);
     ::_exit(127);
@@ -207,6 +246,7 @@ class Launch {
   CommandLine command_;
   ProgramOptions options_;
   rlim_t mark_;
+  std::string journal_header_;
   std::vector<char*> arguments_;
   std::vector<char*> environment_;
 };

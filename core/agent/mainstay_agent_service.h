@@ -19,6 +19,7 @@
 #include "core/agent/mainstay_agent_process.h"
 #include "core/agent/mainstay_agent_program.h"
 #include "core/agent/mainstay_agent_readiness.h"
+#include "core/agent/mainstay_agent_scope.h"
 #include "core/agent/mainstay_agent_values.h"
 
 namespace mainstay::agent {
@@ -31,12 +32,18 @@ inline std::string state_path(const ActionContext& context, const std::string& s
 
 namespace detail {
 
-inline std::string record_path(const ActionContext& context) {
-  return state_path(context, ".process");
+// `job` is the name of a background job, or empty for the service itself.
+
+inline std::string job_files(const ActionContext& context, const std::string& job) {
+  return state_path(context, job.empty() ? "" : ".job-" + job);
 }
 
-inline std::string mark_path(const ActionContext& context) {
-  return state_path(context, ".mark");
+inline std::string record_path(const ActionContext& context, const std::string& job = {}) {
+  return job_files(context, job) + ".process";
+}
+
+inline std::string mark_path(const ActionContext& context, const std::string& job = {}) {
+  return job_files(context, job) + ".mark";
 }
 
 inline void replace_file(const std::string& path, const std::string& text) {
@@ -49,29 +56,37 @@ inline void replace_file(const std::string& path, const std::string& text) {
   }
 }
 
-inline void record_service(const ActionContext& context, const Process& process) {
-  replace_file(record_path(context),
+inline void record_service(const ActionContext& context, const Process& process,
+                           const std::string& job = {}) {
+  replace_file(record_path(context, job),
                std::to_string(process.pid) + " " + std::to_string(process.start_time) + "\n");
 }
 
+inline Process recorded_process(const ActionContext& context, const std::string& job = {}) {
+  Process recorded;
+  std::istringstream(read_small_file(record_path(context, job)).value_or("")) >> recorded.pid >>
+      recorded.start_time;
+  return recorded;
+}
+
 /// Chooses and records the mark for a start. See marked_processes().
-inline rlim_t record_mark(const ActionContext& context) {
+inline rlim_t record_mark(const ActionContext& context, const std::string& job = {}) {
   constexpr rlim_t kLeast = rlim_t{1} << 30U;
   const rlim_t mark = kLeast + std::random_device()() % (2 * kLeast);
-  replace_file(mark_path(context), std::to_string(mark) + "\n");
+  replace_file(mark_path(context, job), std::to_string(mark) + "\n");
   return mark;
 }
 
 /// Returns 0 if the service has not been started since its last stop.
-inline rlim_t recorded_mark(const ActionContext& context) {
+inline rlim_t recorded_mark(const ActionContext& context, const std::string& job = {}) {
   rlim_t mark = 0;
-  std::istringstream(read_small_file(mark_path(context)).value_or("")) >> mark;
+  std::istringstream(read_small_file(mark_path(context, job)).value_or("")) >> mark;
   return mark;
 }
 
 /// Kills every process of the last start, and then removes the records of that start.
-inline ActionResult clear_service(const ActionContext& context) {
-  const rlim_t mark = recorded_mark(context);
+inline ActionResult clear_service(const ActionContext& context, const std::string& job = {}) {
+  const rlim_t mark = recorded_mark(context, job);
   std::vector<Process> workers;
   // A worker can fork between the search and the signal, so the search is repeated.
   if (!wait_until(time_left(context), [&] {
@@ -84,14 +99,16 @@ inline ActionResult clear_service(const ActionContext& context) {
     return ActionResult::failed("worker process " + std::to_string(workers.front().pid) +
                                 " is still running after SIGKILL");
   }
-  ::unlink(record_path(context).c_str());
-  ::unlink(mark_path(context).c_str());
+  ::unlink(record_path(context, job).c_str());
+  ::unlink(mark_path(context, job).c_str());
   return ActionResult::ok();
 }
 
 /// The program is executed only after its process has been recorded. If the agent host dies
 /// earlier, the process exits, so no service can run without a record.
-inline ActionResult spawn_foreground(const ActionContext& context, Launch& launch) {
+inline ActionResult spawn_foreground(const ActionContext& context, const CommandLine& command,
+                                     const ProgramOptions& options, const std::string& job = {}) {
+  Launch launch(command, options, record_mark(context, job), service_identifier(context, job));
   Channel control = Channel::sockets();
   const pid_t parent = ::fork();
   if (parent < 0) {
@@ -114,7 +131,8 @@ inline ActionResult spawn_foreground(const ActionContext& context, Launch& launc
   if (!process) {
     return ActionResult::failed("cannot create a process for " + launch.program());
   }
-  record_service(context, *process);
+  record_service(context, *process, job);
+  enter_scope(context, job, {*process}, options.limits);
   send_number(control.ours.get(), 1);
   const int error = receive_number(control.ours.get());
   return error == 0 ? ActionResult::ok() : launch.failure(error);
@@ -129,9 +147,7 @@ inline ActionResult spawn_foreground(const ActionContext& context, Launch& launc
 /// outside the cluster.
 inline std::optional<Process> find_service(const ActionContext& context,
                                            const std::string& pid_file = {}) {
-  Process recorded;
-  std::istringstream(detail::read_small_file(detail::record_path(context)).value_or("")) >>
-      recorded.pid >> recorded.start_time;
+  const Process recorded = detail::recorded_process(context);
   if (recorded.pid > 0 && is_running(recorded)) {
     return recorded;
   }
@@ -148,9 +164,19 @@ inline bool was_started(const ActionContext& context) {
   return detail::recorded_mark(context) != 0;
 }
 
+/// The last lines that the service has written since its start, for the reason of a failure. It
+/// starts a process. Empty if neither the journal nor a log file has them.
+inline std::string service_output(const ActionContext& context,
+                                  const ProgramOptions& options = {}) {
+  struct stat started {};
+  return ::stat(detail::mark_path(context).c_str(), &started) == 0
+             ? detail::last_output(context, options, started.st_mtime)
+             : "";
+}
+
 /// Starts the service unless it is running. It may not be ready yet when this returns. The workers
-/// of a previous main process are killed first. By default, the service writes its output to the
-/// log of the agent host.
+/// of a previous main process are killed first. Under systemd, the service runs in a scope of
+/// its own, and writes its output to the journal with the identifier TYPE-ID.
 inline ActionResult start_service(const ActionContext& context, const CommandLine& command,
                                   const std::string& pid_file = {},
                                   const ProgramOptions& options = {}) {
@@ -160,13 +186,15 @@ inline ActionResult start_service(const ActionContext& context, const CommandLin
   if (ActionResult cleared = detail::clear_service(context); cleared.code != OcfExitCode::success) {
     return cleared;
   }
-  detail::Launch launch(command, options, detail::record_mark(context));
   if (pid_file.empty()) {
-    return detail::spawn_foreground(context, launch);
+    return detail::spawn_foreground(context, command, options);
   }
+  const rlim_t mark = detail::record_mark(context);
+  detail::Launch launch(command, options, mark, detail::service_identifier(context, ""));
   ::unlink(pid_file.c_str());  // Some daemons do not overwrite a stale PID file.
-  if (const ProgramResult launcher = detail::run_child(launch, time_left(context), false);
-      !launcher) {
+  if (ProgramResult launcher = detail::run_child(launch, time_left(context), false); !launcher) {
+    const std::string output = launcher.exit_code > 0 ? service_output(context, options) : "";
+    launcher.result.reason += output.empty() ? "" : ": " + output;
     return launcher.result;
   }
   if (!wait_until(time_left(context),
@@ -174,6 +202,7 @@ inline ActionResult start_service(const ActionContext& context, const CommandLin
     return ActionResult::failed(command[0] + " did not write the PID of a running process to " +
                                 pid_file);
   }
+  detail::enter_scope(context, "", detail::marked_processes(mark), options.limits);
   return ActionResult::ok();
 }
 
@@ -220,7 +249,9 @@ class ServiceAgent : public ResourceAgent {
       return state.code != OcfExitCode::err_generic;
     });
     if (state.code == OcfExitCode::not_running) {
-      return ActionResult::failed("the service exited during its start. See the journal");
+      const std::string output = service_output(context, options(context));
+      return ActionResult::failed("the service exited during its start" +
+                                  (output.empty() ? ". See the journal" : ": " + output));
     }
     const bool is_up = state.code == OcfExitCode::running_promoted ||
                        state.code == OcfExitCode::degraded ||

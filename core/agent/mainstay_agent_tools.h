@@ -7,8 +7,10 @@
 
 #include "core/agent/mainstay_agent.h"
 #include "core/agent/mainstay_agent_attributes.h"
+#include "core/agent/mainstay_agent_job.h"
 #include "core/agent/mainstay_agent_process.h"
 #include "core/agent/mainstay_agent_program.h"
 #include "core/agent/mainstay_agent_readiness.h"
+#include "core/agent/mainstay_agent_record.h"
 #include "core/agent/mainstay_agent_service.h"
 #include "core/agent/mainstay_agent_values.h"

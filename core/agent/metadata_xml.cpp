@@ -3,6 +3,7 @@
 
 #include "core/agent/agent_info.h"
 #include "core/base/format.h"
+#include "core/base/words.h"
 #include "core/base/xml_escape.h"
 
 namespace mainstay::agent {
@@ -87,6 +88,25 @@ void append(std::string& out, const ActionInfo& action) {
   out += "/>\n";
 }
 
+/// OCF has no place for these, other than its element for extensions.
+std::string extensions(const AgentInfo& info) {
+  std::string out;
+  for (const ParameterInfo& parameter : info.parameters) {
+    if (parameter.secret) {
+      out += formatted("    <secret name=\"{}\"/>\n", escaped_attribute(parameter.name));
+    }
+  }
+  for (const ActionInfo& action : info.actions) {
+    if (!action.description.empty()) {
+      out +=
+          formatted("    <command name=\"{}\" arguments=\"{}\" destructive=\"{}\">{}</command>\n",
+                    escaped_attribute(action.name), escaped_attribute(join(action.arguments, " ")),
+                    action.destructive ? 1 : 0, escaped_text(action.description));
+    }
+  }
+  return out.empty() ? out : "  <special tag=\"mainstay\">\n" + out + "  </special>\n";
+}
+
 }  // namespace
 
 std::string metadata_xml(const AgentInfo& info) {
@@ -103,7 +123,7 @@ std::string metadata_xml(const AgentInfo& info) {
   for (const ActionInfo& action : info.actions) {
     append(out, action);
   }
-  out += "  </actions>\n</resource-agent>\n";
+  out += "  </actions>\n" + extensions(info) + "</resource-agent>\n";
   return out;
 }
 

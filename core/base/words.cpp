@@ -21,6 +21,16 @@ std::string_view take_until(std::string_view& text, char separator) {
   return taken;
 }
 
+Words split_at_spaces(std::string_view text) {
+  Words words;
+  while (!text.empty()) {
+    if (const std::string_view word = take_until(text, ' '); !word.empty()) {
+      words.emplace_back(word);
+    }
+  }
+  return words;
+}
+
 std::string quoted_list(const Strings& words) {
   std::string result;
   for (const std::string& word : words) {

@@ -19,6 +19,9 @@ using Options = std::map<std::string, std::string>;
 /// Takes off what stands before the separator, or all, and the separator: "a:b" becomes "b".
 std::string_view take_until(std::string_view& text, char separator);
 
+/// Omits empty words.
+Words split_at_spaces(std::string_view text);
+
 /// "'a', 'b'".
 std::string quoted_list(const Words& words);
 
