@@ -41,6 +41,8 @@ class Files {
   /// Writes a new file and syncs its content, but not its name. It replaces any file of that name.
   /// After an error, the name does not exist.
   virtual Status create(const std::string& path, std::string_view text, mode_t mode) = 0;
+  /// Makes the content of the file durable.
+  virtual Status sync(const std::string& path) = 0;
   /// Makes the names in the directory durable.
   virtual Status sync_directory(const std::string& directory) = 0;
   virtual Status rename(const std::string& from, const std::string& to) = 0;

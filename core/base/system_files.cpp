@@ -93,6 +93,11 @@ class SystemFiles final : public Files {
     return written;
   }
 
+  Status sync(const std::string& path) override {
+    const UniqueFd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    return file && ::fsync(file.get()) == 0 ? Status(Done{}) : fail_errno("cannot fsync " + path);
+  }
+
   Status create(const std::string& path, std::string_view text, mode_t mode) override {
     remove(path);
     // No other user may open the file before it has its mode.

@@ -98,6 +98,32 @@ bool is_in_maintenance(const Document& document, const std::string& node) {
          });
 }
 
+bool is_managed(const Document& document, const std::string& node, const std::string& resource) {
+  const pugi::xml_node configuration = document.root().child("configuration");
+  const pugi::xml_node primitive =
+      configuration.child("resources").find_node([&](const pugi::xml_node& each) {
+        return resource == value_of(each, "id") && each.name() == std::string_view("primitive");
+      });
+  const auto own = [](const pugi::xml_node& owner, const char* name) -> std::optional<bool> {
+    for (const pugi::xml_node& set : owner.children("meta_attributes")) {
+      if (const pugi::xml_node pair = child_with(set, "nvpair", "name", name)) {
+        return parse_boolean(value_of(pair, "value"));
+      }
+    }
+    return std::nullopt;
+  };
+  const auto inherited = [&](const char* name) {
+    for (pugi::xml_node owner = primitive; owner; owner = owner.parent()) {
+      if (const std::optional<bool> value = own(owner, name)) {
+        return value;
+      }
+    }
+    return own(configuration.child("rsc_defaults"), name);
+  };
+  return primitive && inherited("is-managed").value_or(true) &&
+         !inherited("maintenance").value_or(false) && !is_in_maintenance(document, node);
+}
+
 bool is_fencing_enabled(const Document& document) {
   return is_true(cluster_option(document, "fencing-enabled"));
 }

@@ -24,6 +24,10 @@ bool is_unconfigured(const Document& document);
 /// Whether the configuration says so: of the node, or of the whole cluster.
 bool is_in_maintenance(const Document& document, const std::string& node);
 
+/// False if the node, the resource or one of its parents is in maintenance mode, or if the resource
+/// is unmanaged or does not exist. Rules are not evaluated.
+bool is_managed(const Document& document, const std::string& node, const std::string& resource);
+
 bool is_fencing_enabled(const Document& document);
 
 /// Whether a node that the cluster has not seen is unclean.

@@ -18,6 +18,7 @@
 #include "core/cib/digest.h"
 #include "core/cib/query.h"
 #include "core/cib_store/files.h"
+#include "core/cib_store/record_files.h"
 
 namespace mainstay::cib_store {
 namespace {
@@ -288,7 +289,8 @@ Result<std::string> write_for_daemon(Files& files, const std::string& directory,
     return keep_aside(files, directory, text);
   }
   const int keep = leading_number<int>(kind).value_or(0);
-  const Status written = write_generation(files, directory, text, keep);
+  const Status written = kind == kRecordsKind ? write_records(files, directory, text)
+                                              : write_generation(files, directory, text, keep);
   return written ? Result<std::string>("") : written.error();
 }
 

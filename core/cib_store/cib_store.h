@@ -70,8 +70,8 @@ Result<Loaded> load_generation(Files& files, const std::string& path);
 inline constexpr int kAsideKept = 10;
 Result<std::string> keep_aside(Files& files, const std::string& directory, std::string_view text);
 
-/// The job of mainstay-cib-writer. `kind` is "aside" for keep_aside(), whose path is the result, or
-/// the `keep` of write_generation().
+/// The job of mainstay-cib-writer. `kind` is "aside" for keep_aside(), whose path is the result,
+/// kRecordsKind for write_records(), or the `keep` of write_generation().
 Result<std::string> write_for_daemon(Files& files, const std::string& directory,
                                      const std::string& kind, std::string_view text);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // mainstay-cib-writer DIRECTORY KEEP < configuration: exit 0 only when it is on disk.
 // mainstay-cib-writer DIRECTORY aside < configuration: in a file beside it, whose path it prints.
+// mainstay-cib-writer DIRECTORY records < records: see record_files.h.
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -21,7 +22,7 @@ extern "C" int __lsan_is_turned_off() {
 
 int main(int argc, char** argv) {
   if (argc != 3) {
-    std::fputs("usage: mainstay-cib-writer DIRECTORY KEEP|aside\n", stderr);
+    std::fputs("usage: mainstay-cib-writer DIRECTORY KEEP|aside|records\n", stderr);
     return 2;
   }
   // A stopped writer that outlived its daemon would keep the next daemon from locking the store.

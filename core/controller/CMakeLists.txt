@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_library(controller
   SOURCES
-    wire/cbor.cpp wire/codec.cpp wire/link_protocol.cpp wire/messages.cpp wire/packed_messages.cpp wire/restart_record.cpp
-    wire/transport.cpp
+    wire/cbor.cpp wire/codec.cpp wire/link_protocol.cpp wire/messages.cpp wire/packed_messages.cpp wire/record_codec.cpp
+    wire/restart_record.cpp wire/transport.cpp
     replica/actions.cpp replica/attributes.cpp replica/cluster_nodes.cpp replica/configurations.cpp replica/connections.cpp
     replica/evidence.cpp replica/fencing_records.cpp replica/operation_records.cpp replica/remote_nodes.cpp replica/replica.cpp
     replica/snapshot.cpp
@@ -12,7 +12,7 @@ mainstay_library(controller
     quorum/authority.cpp quorum/contact.cpp quorum/silent_members.cpp quorum/votes.cpp
     storage/configuration_storage.cpp storage/durability.cpp storage/live_migrations.cpp storage/predecessor.cpp
     storage/restart_recorder.cpp
-    clients/clients.cpp clients/fencing_requests.cpp
+    clients/clients.cpp clients/fencing_requests.cpp clients/record_keeper.cpp
     transition/action_budget.cpp transition/former_relations.cpp transition/owed_notifications.cpp transition/scheduler.cpp
     transition/transition.cpp transition/transitions.cpp
     fencing/fencing_coordinator.cpp fencing/latecomers.cpp
@@ -24,4 +24,4 @@ mainstay_library(controller
     handlers/action_handler.cpp handlers/attribute_handler.cpp handlers/change_handler.cpp handlers/fencing_handler.cpp
     handlers/local_actions.cpp handlers/remote_handler.cpp
     controller.cpp ordered_messages.cpp status.cpp
-  DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing mainstay_planner mainstay_healing)
+  DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing mainstay_planner mainstay_healing mainstay_records)

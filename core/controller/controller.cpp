@@ -70,6 +70,10 @@ LocalActivity Controller::local_activity() const {
   return state_->local_activity();
 }
 
+model::RecordView Controller::record_view(const std::string& resource) const {
+  return state_->records_.view_of(resource);
+}
+
 ClusterInfo Controller::info() const {
   return state_->info();
 }
@@ -139,7 +143,10 @@ std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
 }
 
 void Controller::State::dispatch(const Event& event) {
-  std::visit(Overloaded{[&](const ViewChanged& changed) { join_.change_view(changed.view); },
+  std::visit(Overloaded{[&](const ViewChanged& changed) {
+                          join_.change_view(changed.view);
+                          records_.may_differ();
+                        },
                         [&](const Disconnected& lost) { disconnect(lost); },
                         [&](const Resumed&) { contact_.resume(); },
                         [&](const Tick&) { contact_.beat(); },
@@ -147,6 +154,7 @@ void Controller::State::dispatch(const Event& event) {
                         [&](const Restarted& restarted) {
                           RestartRecord record = decode_restart_record(restarted.record);
                           migrations_.restore(record);
+                          records_.resume(record.standing);
                           predecessor_.take_over(std::move(record), restarted.saved);
                         },
                         [&](const MessageArrived& message) {
@@ -184,6 +192,10 @@ void Controller::State::dispatch(const Event& event) {
                         [&](const RequestFencing& request) { fencing_requests_.on(request); },
                         [&](const ConfirmFencing& request) { fencing_requests_.on(request); },
                         [&](const ForgetFencings& request) { fencing_requests_.on(request); },
+                        [&](const WriteRecord& request) { records_.on(request); },
+                        [&](const RecordsLoaded& loaded) { records_.on(loaded); },
+                        [&](const RecordsStored& stored) { records_.on(stored); },
+                        [&](const RecordRead& read) { records_.on(read); },
                         [&](const ClientGone& gone) { clients_.forget(gone.request); },
                         [&](const ShutdownRequested&) { departure_.request(); },
                         [&](const HandingOver&) {
@@ -228,6 +240,9 @@ void Controller::State::fire(std::uint64_t timer) {
       break;
     case Timer::result_batch:
       transport_.close_batch();
+      break;
+    case Timer::record_store:
+      records_.end_pause();
       break;
     case Timer::late_record:
       recorder_.end_delay();
@@ -312,6 +327,9 @@ void Controller::State::settle() {
       dc_.lead(quorum_info, authority_.silent_hosts(), node_.is<LocalShutdown>());
     } else {
       dc_.resign();
+    }
+    for (const std::string& instance : records_.advance(departure_.is_leaving())) {
+      node_.emit(local_.changed(instance, node_.now().steady));
     }
     recorder_.save();
     storage_.review_lagging();

@@ -19,6 +19,7 @@
 #include "core/fencing/record.h"
 #include "core/model/cluster_status.h"
 #include "core/model/monitor_times.h"
+#include "core/model/record_view.h"
 #include "core/model/view.h"
 
 namespace mainstay::controller {
@@ -71,6 +72,7 @@ class Controller {
   const cib::Document& cib() const;
   ClusterInfo info() const;
   LocalActivity local_activity() const;
+  model::RecordView record_view(const std::string& resource) const;
   /// Of this node's recurring operations.
   std::vector<model::MonitorTimes> monitor_times() const;
   /// False once a heartbeat (see Tick) has been on its way for so long that the other nodes may

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/controller/clients/record_keeper.h"
 #include "core/controller/context/inbox.h"
 #include "core/controller/controller.h"
 #include "core/controller/handlers/change_handler.h"
@@ -69,6 +70,7 @@ class Controller::State {
   Predecessor predecessor_;
   Clients clients_{node_};
   FencingRequests fencing_requests_{node_, clients_};
+  RecordKeeper records_{node_, clients_, recorder_};
   FencingCoordinator fencer_{node_};
   RemoteSessions sessions_;
   RemoteDeadlines deadlines_{node_};

@@ -14,7 +14,7 @@ bool is_routine(const Message& message) {
   return result != nullptr
              ? is_expected(*result)
              : holds_one_of<RunActions, OweNotifications, RemoteReport, RemoteConnected,
-                            RemoteUnreachable, Barrier, Stored>(message);
+                            RemoteUnreachable, Barrier, Stored, RecordMessage>(message);
 }
 
 /// After a mass failure, thousands of these arrive together.
@@ -78,6 +78,7 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
 void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
   if (!is_routine(envelope.message)) {
     history_.members_may_differ();
+    records_.may_differ();
     if (concerns_failure(envelope.message)) {
       recorder_.may_differ_after_failure();
     } else {
@@ -126,6 +127,7 @@ void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& 
               storage_.note_report(from, report);
             }
           },
+          [&](const RecordMessage& record) { records_.apply(from, record); },
           [&](const EditCib& edit) { change_handler_.apply(from, sent, edit); },
           [&](const SwapCib& swap) { change_handler_.apply(from, sent, swap); },
           [&](const RunActions& run) { action_handler_.apply(sent, run); },

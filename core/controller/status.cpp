@@ -112,6 +112,7 @@ std::vector<std::string> Controller::State::notices() const {
     all.push_back(contact_.stale_notice());
   }
   append(storage_.failures());
+  append(records_.notices());
   for (const auto& [id, member] : node_.nodes().members()) {
     if (node_.attributes().value(member.name, "shutdown")) {
       all.push_back(member.name + " is shutting down and is waiting for " +

@@ -18,6 +18,7 @@
 #include "core/model/attribute.h"
 #include "core/model/cluster_status.h"
 #include "core/model/monitor_times.h"
+#include "core/model/record_view.h"
 #include "core/model/view.h"
 
 namespace mainstay::ipc {
@@ -49,6 +50,21 @@ struct QueryCounters {};
 struct QueryRole {
   std::string resource;
 };
+/// For the agent of a resource, as root. The reply has a RecordView.
+struct QueryRecord {
+  std::string resource;
+};
+
+/// A compare-and-set, for root. The reply follows when the value is durable, and its detail is the
+/// new version. Errc::conflict: the record does not have the version `expected`. After any error,
+/// the write may or may not take effect.
+struct WriteRecord {
+  std::string resource;
+  std::string expected;
+  std::string value;
+  bool is_takeover = false;  ///< see core/records/README.md
+};
+
 /// Edits to the CIB, acknowledged when they are applied and on disk.
 struct ChangeCib {
   cib::Change change;
@@ -107,14 +123,16 @@ struct Hold {
   };
   Kind kind = Kind::resource;
   std::string name;
-  Duration limit{0};  ///< of a turn: it ends after this time at the latest
+  Duration limit{0};        ///< of a turn: it ends after this time at the latest
+  std::string action = {};  ///< of a turn, for the audit log
 };
 /// A private attribute: the names of the node's running procedures, separated by blanks.
 inline constexpr const char* kProceduresAttribute = "#mainstay-procedures";
 
-using Request = std::variant<QueryStatus, QueryTimes, QueryCounters, QueryDone, ChangeCib,
-                             ReplaceCib, ChangeAttribute, AwaitIdle, AwaitChange, FenceNode,
-                             ConfirmFenced, ForgetFencings, Hold, QueryRole>;
+using Request =
+    std::variant<QueryStatus, QueryTimes, QueryCounters, QueryDone, ChangeCib, ReplaceCib,
+                 ChangeAttribute, AwaitIdle, AwaitChange, FenceNode, ConfirmFenced, ForgetFencings,
+                 Hold, QueryRole, QueryRecord, WriteRecord>;
 
 struct ClusterStatus : model::ClusterStatus {
   std::string membership;  ///< "corosync" or "standalone"
@@ -129,9 +147,10 @@ struct ClusterStatus : model::ClusterStatus {
 struct Reply {
   std::optional<Error> error = {};
   std::string detail = {};
-  std::optional<ClusterStatus> status = {};     ///< QueryStatus only
-  std::string cib = {};                         ///< QueryStatus only: compact text
-  std::vector<model::MonitorTimes> times = {};  ///< QueryTimes only
+  std::optional<ClusterStatus> status = {};      ///< QueryStatus only
+  std::string cib = {};                          ///< QueryStatus only: compact text
+  std::vector<model::MonitorTimes> times = {};   ///< QueryTimes only
+  std::optional<model::RecordView> record = {};  ///< QueryRecord only
   /// The CIB follows the JSON document and a newline. JSON escaping would take longer than parsing
   /// it.
   bool is_cib_raw = false;

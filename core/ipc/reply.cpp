@@ -136,6 +136,24 @@ std::string frame_header(std::size_t length) {
 
 }  // namespace
 
+static void fields(Codec& codec, model::RecordView::Node& node) {
+  static constexpr std::array kStates{"offline", "online", "unattended"};
+  codec("name", node.name);
+  codec("state", Named{node.state, kStates, agent::NodeState::unattended});
+  codec("shared", node.shared);
+}
+
+static void fields(Codec& codec, model::RecordView& record) {
+  codec("value", record.value);
+  codec("version", record.version);
+  codec("durable", record.is_durable);
+  codec("managed", record.is_managed);
+  codec("idle", record.is_idle);
+  codec("obstacle", record.obstacle);
+  codec("limitation", record.limitation);
+  codec("nodes", record.nodes);
+}
+
 static void fields(Codec& codec, Reply& reply) {
   std::string none;
   codec("cib", has_raw_cib(reply) ? none : reply.cib);
@@ -143,6 +161,7 @@ static void fields(Codec& codec, Reply& reply) {
   codec.optional("error", reply.error, reply.error.has_value());
   codec.optional("status", reply.status, reply.status.has_value());
   codec.optional("times", reply.times);
+  codec.optional("record", reply.record, reply.record.has_value());
 }
 
 /// All that precedes a raw CIB.

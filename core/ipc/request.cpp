@@ -49,6 +49,17 @@ static void fields(Codec& codec, QueryRole& query) {
   codec("resource", query.resource);
 }
 
+static void fields(Codec& codec, QueryRecord& query) {
+  codec("resource", query.resource);
+}
+
+static void fields(Codec& codec, WriteRecord& write) {
+  codec("resource", write.resource);
+  codec("expected", write.expected);
+  codec("value", write.value);
+  codec("takeover", write.is_takeover);
+}
+
 static void key_field(Codec& codec, std::string& once) {
   codec.added("once", once);
   codec.require(once.size() <= kMaxKeySize,
@@ -128,6 +139,7 @@ static void fields(Codec& codec, Hold& hold) {
   codec("kind", Named{hold.kind, kKinds});
   codec("name", hold.name);
   codec("limit_ms", hold.limit);
+  codec.optional("action", hold.action);
   codec.require(hold.limit >= Duration{0} && hold.limit <= std::chrono::hours(24),
                 "'limit_ms' must be between 0 and 24 hours");
   codec.require(
@@ -141,7 +153,7 @@ static void fields(Codec& codec, Request& request) {
   static constexpr std::array kTypes{"status",       "times",   "counters",       "done",
                                      "change",       "replace", "attribute",      "await-idle",
                                      "await-change", "fence",   "confirm-fenced", "forget-fencings",
-                                     "hold",         "role"};
+                                     "hold",         "role",    "record",         "write-record"};
   codec.alternative("request", request, kTypes);
   std::visit([&](auto& each) { fields(codec, each); }, request);
 }

@@ -10,8 +10,9 @@ namespace mainstay::model {
 namespace {
 
 /// In the order of AgentReport::Kind.
-constexpr auto kPrefixes = std::to_array<std::string_view>(
-    {"#mainstay-build-", "#mainstay-progress-", "#mainstay-output-", "#mainstay-details-"});
+constexpr auto kPrefixes =
+    std::to_array<std::string_view>({"#mainstay-build-", "#mainstay-progress-", "#mainstay-output-",
+                                     "#mainstay-details-", "#mainstay-shared-"});
 /// An attribute cannot contain a line break.
 constexpr std::string_view kSeparator = "\\n";
 constexpr std::string_view kOmitted = "...";

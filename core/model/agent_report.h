@@ -17,6 +17,7 @@ struct AgentReport {
     progress,  ///< subject: a resource with a running action
     output,    ///< subject: output_subject(); lines: the error output of its last failure
     details,   ///< subject: an instance, named as in its history; lines: see agent_details.h
+    shared,    ///< subject: a resource; one line for its instances on the other nodes
   };
   Kind kind = Kind::build;
   std::string subject;

@@ -42,6 +42,18 @@ AuditedAction audited_action_of(const ipc::ForgetFencings& requested) {
   return {"clear the fencing history" + (requested.node.empty() ? "" : " of " + requested.node),
           ""};
 }
+AuditedAction audited_action_of(const ipc::Hold& requested) {
+  return {requested.action.empty()
+              ? ""
+              : formatted("begin the action {} of {}", requested.action, requested.name),
+          ""};
+}
+
+/// An agent's ordinary writes are no administrator's actions.
+AuditedAction audited_action_of(const ipc::WriteRecord& requested) {
+  return {requested.is_takeover ? "take over the record of " + requested.resource : "", ""};
+}
+
 template <class Query>
 AuditedAction audited_action_of(const Query& /*changes nothing*/) {
   return {};

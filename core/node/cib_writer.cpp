@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/log.h"
+#include "core/cib_store/record_files.h"
 
 namespace mainstay::node {
 
@@ -32,11 +33,18 @@ void CibWriter::keep_aside(std::string text, Kept kept) {
   next();
 }
 
+void CibWriter::store_records(std::string bytes, os::ProgramRunner::Printed done) {
+  records_ = Job{std::move(bytes), cib_store::kRecordsKind, std::move(done)};
+  next();
+}
+
 void CibWriter::next() {
   if (program_->running()) {
     return;
   }
-  if (!asides_.empty()) {
+  if (records_) {
+    run(*std::exchange(records_, std::nullopt), place_.timeout);
+  } else if (!asides_.empty()) {
     Job job = std::move(asides_.front());
     asides_.pop_front();
     run(std::move(job), place_.timeout);

@@ -47,6 +47,8 @@ class CibWriter {
   /// Beside the generations, before any that is stored later. More than kMaxAsides that wait are
   /// refused.
   void keep_aside(std::string text, Kept kept);
+  /// Before any configuration that waits. `done` must have been called for the previous bytes.
+  void store_records(std::string bytes, os::ProgramRunner::Printed done);
 
   /// Whether a process is writing, unless the previous write has just shown that the disk is fast.
   bool may_take_long() const {
@@ -70,6 +72,7 @@ class CibWriter {
   TimePoint previous_start_;
   std::deque<Job> asides_;
   std::optional<Job> generation_;
+  std::optional<Job> records_;
   std::unique_ptr<os::ProgramRunner> program_;
 };
 

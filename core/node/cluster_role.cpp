@@ -174,6 +174,9 @@ void ClusterRole::create_controller(const model::Node& self) {
   if (stored_.is_lost) {
     node_.handle(controller::StoreLost{});
   }
+  if (!stored_.records.empty()) {
+    node_.handle(controller::RecordsLoaded{std::move(stored_.records)});
+  }
   const std::vector<std::string> started = node_.executor().started();
   const auto restarted = node_.restart_file().read_after_upgrade(self.name, !started.empty());
   // An empty record means that the last daemon has left the cluster. Earlier releases write none,
@@ -339,6 +342,12 @@ struct ClusterRole::Performer {
   void operator()(controller::StoreCib& effect) const {
     self.writer_.store({effect.version, std::move(effect.text)});
   }
+  void operator()(controller::StoreRecords& effect) const {
+    self.writer_.store_records(
+        std::move(effect.bytes), [&node = self.node_](const Result<std::string>& done) {
+          node.handle(controller::RecordsStored{done ? std::nullopt : std::optional(done.error())});
+        });
+  }
   void operator()(controller::SaveDivergedCib& effect) const {
     self.writer_.keep_aside(std::move(effect.text), [&role = self, why = std::move(effect.why)](
                                                         const Result<std::string>& path) {
@@ -423,6 +432,8 @@ void ClusterRole::on_request(std::uint64_t id, ipc::Request&& request, const Pee
     }
   } else if (const auto* role = std::get_if<ipc::QueryRole>(&request)) {
     answer(id, role_reply(role->resource, peer));
+  } else if (const auto* record = std::get_if<ipc::QueryRecord>(&request)) {
+    answer(id, record_reply(record->resource, peer));
   } else if (std::holds_alternative<ipc::QueryCounters>(request)) {
     answer(id, {.detail = counters_.text()});
   } else {
@@ -459,6 +470,18 @@ ipc::Reply ClusterRole::role_reply(const std::string& resource, const Peer& peer
                           "bundle/clone/group/resource '" + resource + "' does not exist")};
   }
   return {.detail = std::string(metrics::serving_text(*state))};
+}
+
+ipc::Reply ClusterRole::record_reply(const std::string& resource, const Peer& peer) {
+  if (!peer.user.privileged) {
+    return {.error =
+                fail(Errc::permission_denied, "only root on a cluster node may read a record")};
+  }
+  if (!controller_) {
+    return {.error = fail(Errc::unavailable, "mainstayd on this node is waiting for corosync")};
+  }
+  node_.handle(controller::RecordRead{resource});
+  return {.record = controller_->record_view(resource)};
 }
 
 ipc::ClusterStatus ClusterRole::status(bool is_restricted) {

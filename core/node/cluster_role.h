@@ -94,6 +94,7 @@ class ClusterRole final : public Role, private membership::Listener {
   }
   RoleAnswers::Moment moment() const;
   ipc::Reply role_reply(const std::string& resource, const Peer& peer);
+  ipc::Reply record_reply(const std::string& resource, const Peer& peer);
   ipc::ClusterStatus status(bool is_restricted);
   std::vector<std::string> notices(const controller::ClusterInfo& info);
   void answer(std::uint64_t id, ipc::Reply reply);

@@ -45,6 +45,10 @@ struct EventOf {
   Event operator()(ipc::ForgetFencings& request) const {
     return controller::ForgetFencings{id, request.node, user};
   }
+  Event operator()(ipc::WriteRecord& request) const {
+    return controller::WriteRecord{
+        id, request.resource, request.expected, request.value, request.is_takeover, user};
+  }
   Event operator()(ipc::AwaitIdle& /*request*/) const { return controller::AwaitIdle{id}; }
   template <class Query>
   Event operator()(Query& /*request*/) const {
@@ -83,6 +87,11 @@ std::string key_of(const cib::User& user, const std::string& key) {
 model::PrivateAttributes attributes_outside_cib(const controller::ClusterInfo& info,
                                                 bool is_restricted) {
   model::PrivateAttributes attributes = info.private_attributes;
+  for (auto& [node, of_node] : attributes) {
+    std::erase_if(of_node, [](const auto& attribute) {
+      return model::is_agent_report(attribute.first, model::AgentReport::Kind::shared);
+    });
+  }
   if (is_restricted) {
     model::remove_agent_text(attributes);
     model::keep_only_fitness(attributes);

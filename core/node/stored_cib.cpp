@@ -6,6 +6,7 @@
 #include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/cib_store/external_edit.h"
+#include "core/cib_store/record_files.h"
 
 namespace mainstay::node {
 namespace {
@@ -21,9 +22,7 @@ StoredCib without_configuration(Files& files, const std::string& directory, cons
   return {{.document = {}, .accepted = {}, .notices = {std::move(notice)}}, true};
 }
 
-}  // namespace
-
-Result<StoredCib> open_store(Files& files, const std::string& directory, bool has_cluster) {
+Result<StoredCib> open_configuration(Files& files, const std::string& directory, bool has_cluster) {
   const Status durable = cib_store::complete_write(files, directory);
   const auto edit = cib_store::reconcile_external_edit(files, directory);
   auto loaded = cib_store::load_newest(files, directory);
@@ -53,6 +52,20 @@ Result<StoredCib> open_store(Files& files, const std::string& directory, bool ha
     log(LogLevel::error, "daemon_notice", notice);
   }
   return StoredCib{std::move(*loaded)};
+}
+
+}  // namespace
+
+Result<StoredCib> open_store(Files& files, const std::string& directory, bool has_cluster) {
+  Result<StoredCib> stored = open_configuration(files, directory, has_cluster);
+  if (Result<std::string> records = cib_store::read_records(files, directory); !records) {
+    log(LogLevel::error, "records_damaged",
+        "cannot read the records of resources; this node obtains them from the cluster",
+        {{"reason", records.error().context}});
+  } else if (stored) {
+    stored->records = std::move(*records);
+  }
+  return stored;
 }
 
 }  // namespace mainstay::node

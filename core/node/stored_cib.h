@@ -10,7 +10,8 @@ namespace mainstay::node {
 
 struct StoredCib {
   cib_store::Loaded loaded;
-  bool is_lost = false;  ///< no configuration was readable, so `loaded` is empty
+  bool is_lost = false;      ///< no configuration was readable, so `loaded` is empty
+  std::string records = {};  ///< see cib_store::read_records()
 };
 
 /// The caller must hold the directory's lock. An edit by another program is adopted or rejected

@@ -41,10 +41,10 @@ void Ledger::set_membership(Membership membership) {
 
 // Every set of nodes that may read overlaps every set that may write.
 
-bool Ledger::may_read() const {
-  const std::strong_ordering share = against_the_rest(membership_, round_.witnesses);
+bool Ledger::may_read(const Membership& membership) const {
+  const std::strong_ordering share = against_the_rest(membership, round_.witnesses);
   return std::is_gt(share) || (std::is_eq(share) && round_.has_continuer &&
-                               covers_all(membership_, membership_.members, membership_.down));
+                               covers_all(membership, membership.members, membership.down));
 }
 
 bool Ledger::may_write(const NodeIds& holders) const {
@@ -88,7 +88,8 @@ Result<Message> Ledger::prepare(Write write) const {
   if (!round_.is_open && !is_forced(write.resource) && !may_take_over) {
     return fail(Errc::unavailable,
                 formatted("cannot write the record of {}: a missing node may have a newer one. "
-                          "Start the missing nodes",
+                          "Start the missing nodes, or confirm with 'mainstay stonith confirm' "
+                          "that they are off",
                           write.resource));
   }
   return Message{membership_.round, std::move(write)};
@@ -99,13 +100,13 @@ std::optional<Message> Ledger::take_message() {
     return std::nullopt;
   }
   if (!std::exchange(round_.has_offered, true)) {
-    return Message{membership_.round, Offer{copy_, standing_}};
+    return Message{membership_.round, Offer{copy_, standing_, membership_.votes}};
   }
   if (std::exchange(round_.must_report, false)) {
     return Message{membership_.round, Stored{round_.own_stored.value_or(0)}};
   }
   // Once enough disks have the promise, no later round can choose this term again.
-  if (round_.is_exchanged && *membership_.members.begin() == self_ && may_read() &&
+  if (round_.is_exchanged && *membership_.members.begin() == self_ && may_read(membership_) &&
       may_write(holders_of(0)) && !std::exchange(round_.has_sent_open, true)) {
     return Message{membership_.round, Open{}};
   }
@@ -135,7 +136,7 @@ Result<Version> Ledger::apply(std::uint32_t from, const Message& message) {
 void Ledger::exchange() {
   std::vector<const Copy*> copies;
   for (const auto& entry : round_.offers) {
-    const auto& [copy, standing] = entry.second;
+    const auto& [copy, standing, votes] = entry.second;
     copies.push_back(&copy);
     if (copy.is_witness) {
       round_.witnesses.insert(entry.first);
@@ -148,10 +149,12 @@ void Ledger::exchange() {
   }
   copy_ = merged(copies);
   ++copy_.promised;
-  if (covers_all(membership_, membership_.members)) {
+  Membership agreed = membership_;
+  agreed.votes = round_.offers.begin()->second.votes;
+  if (covers_all(agreed, agreed.members)) {
     // With too few witnesses, the values may be outdated, and no node is left to wait for.
     for (auto& [resource, record] : copy_.records) {
-      if (!may_read() && !record.value.empty()) {
+      if (!may_read(agreed) && !record.value.empty()) {
         record.erase();
       }
     }

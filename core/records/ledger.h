@@ -31,11 +31,14 @@ struct Standing {
   bool was_open = false;
   NodeIds forced_members = {};
   std::map<std::string, std::uint64_t> takeovers = {};  ///< the origins, by resource
+  bool operator==(const Standing&) const = default;
 };
 
 struct Offer {
   Copy copy;
   Standing standing;
+  /// Members see a new node list at different times, but must merge the copies in the same way.
+  std::map<std::uint32_t, std::uint64_t> votes = {};
 };
 /// The sender has all changes up to that serial on disk. Serial 0 is the promise.
 struct Stored {
@@ -79,7 +82,10 @@ class Ledger {
   /// Whether no later partition can have an older value, or an earlier write that this one lacks.
   /// Only a takeover overrules that. A record that is not durable permits nothing.
   bool is_durable(const std::string& resource) const;
+  const Copy& copy() const { return copy_; }
   const Standing& standing() const { return standing_; }
+  /// Must be called before the other nodes can take this one as down.
+  void give_up_standing() { standing_ = {}; }
 
  private:
   /// The state of one round.
@@ -105,7 +111,7 @@ class Ledger {
   void open();
   Result<Version> write(const Write& write);
   bool is_forced(const std::string& resource) const;
-  bool may_read() const;
+  bool may_read(const Membership& membership) const;
   bool may_write(const NodeIds& holders) const;
   NodeIds holders_of(std::uint64_t serial) const;
 

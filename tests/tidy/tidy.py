@@ -22,7 +22,7 @@ OF_A_DISTRIBUTION = re.compile(
 # The directories that a directory may include besides itself. A directory that is missing here fails the test.
 BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
-DECISIONS = CIB + ["core/scheduler", "core/fencing", "core/planner", "core/healing"]
+DECISIONS = CIB + ["core/scheduler", "core/fencing", "core/planner", "core/healing", "core/records"]
 TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/forecast", "core/report"]
 OS = ["core/timer", "core/os"]
 PARTS = OS + ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
@@ -56,7 +56,7 @@ LAYERS = {
     "core/history": TEXT,
     "core/operations": TEXT,
     "core/metrics": TEXT,
-    "core/executor": VALUES + OS + ["core/http", "core/remote_key", "ocf-compat"],
+    "core/executor": VALUES + OS + ["core/http", "core/remote_key", "core/ipc", "core/corosync_conf", "ocf-compat"],
     "core/alerts": CIB + OS,
     "core/node": NODE + ["core/alerts", "core/metrics", "core/history"],
     "core/daemon": NODE,

@@ -46,7 +46,8 @@ enum Timer : std::uint64_t {
   setbacks,
   attribute_answer,
   witness,
-  restart_pause
+  restart_pause,
+  record_store
 };
 
 class Context {

@@ -61,6 +61,11 @@ struct StoreCib {
   std::string digest;
 };
 
+/// Write the records of resources to disk; answer with RecordsStored.
+struct StoreRecords {
+  std::string bytes;
+};
+
 /// Keep a configuration that lost against another after a partition, beside the live one.
 struct SaveDivergedCib {
   std::string text;
@@ -162,6 +167,6 @@ using Effect =
     std::variant<Broadcast, RunAction, CancelAction, AbandonActions, EndWatch, ListStarted,
                  ArmTimer, CancelTimer, StoreCib, SaveDivergedCib, Reply, Settled, Left, ResetHost,
                  SetServiceStatus, PublishEvent, Log, SaveRestartRecord, Observed, ValuesChanged,
-                 OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan>;
+                 OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan, StoreRecords>;
 
 }  // namespace mainstay::controller

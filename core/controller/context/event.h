@@ -148,6 +148,32 @@ struct ForgetFencings {
   std::string target;
   cib::User user = {};
 };
+/// A compare-and-set of a resource's record. The reply follows when the new value is durable, and
+/// has its version. `is_takeover`: see core/records/README.md.
+struct WriteRecord {
+  std::uint64_t request = 0;
+  std::string resource;
+  std::string expected;  ///< see model::RecordView::version
+  std::string value;
+  bool is_takeover = false;
+  cib::User user = {};
+};
+
+/// Given before the first view and before Restarted: the bytes of the last StoreRecords.
+struct RecordsLoaded {
+  std::string bytes;
+};
+
+/// The end of a StoreRecords effect.
+struct RecordsStored {
+  std::optional<Error> error;
+};
+
+/// An agent reads the record, so its monitor must run when what it has read changes.
+struct RecordRead {
+  std::string resource;
+};
+
 /// The client went away: forget its request.
 struct ClientGone {
   std::uint64_t request = 0;
@@ -176,6 +202,7 @@ using Event =
                  ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired, CibStored,
                  ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone, RequestFencing,
                  ConfirmFencing, ForgetFencings, ShutdownRequested, Restarted, StoreLost, Tick,
-                 LinkFrame, LinkClosed, PlanComputed, HandingOver, DivergedCibSaved>;
+                 LinkFrame, LinkClosed, PlanComputed, HandingOver, DivergedCibSaved, WriteRecord,
+                 RecordsLoaded, RecordsStored, RecordRead>;
 
 }  // namespace mainstay::controller

@@ -57,6 +57,7 @@ void ClusterNodes::forget_cluster() {
   restarted_.clear();
   configured_.clear();
   quorum_info_ = {};
+  admissions_ = 0;
 }
 
 void ClusterNodes::mark_online(std::uint32_t id, const Member& member) {
@@ -71,6 +72,7 @@ void ClusterNodes::mark_online(std::uint32_t id, const Member& member) {
 
 void ClusterNodes::add(std::uint32_t id, const Member& member, bool has_restarted) {
   members_[id] = member;
+  admissions_ += cib_.supports(Feature::records) ? 1U : 0U;
   lost_.erase(id);
   known_.insert(id);
   if (has_restarted) {
@@ -330,6 +332,9 @@ void ClusterNodes::write_off(std::uint32_t id) {
 }
 
 void ClusterNodes::prepare_level(int level) {
+  if (cib_.loses(Feature::records, level)) {
+    admissions_ = 0;
+  }
   if (cib_.loses(Feature::seamless_restart, level)) {
     restarted_.clear();
   }

@@ -38,6 +38,8 @@ class ClusterNodes {
   const std::set<std::uint32_t>& down() const { return down_; }
   /// The names of nodes that were fenced and have not shown since that they run nothing.
   const std::set<std::string>& fenced() const { return fenced_; }
+  /// Grows with every member that joins, from Feature::records on.
+  std::uint64_t admissions() const { return admissions_; }
   /// Whether the member replaced another mainstayd on the same boot when it joined.
   bool has_restarted(std::uint32_t member) const { return restarted_.contains(member); }
   const QuorumInfo& quorum_info() const { return quorum_info_; }
@@ -120,6 +122,7 @@ class ClusterNodes {
   std::set<std::uint32_t> down_;        ///< derived from the CIB, so that reading it wakes no CIB
   std::set<std::string> fenced_;
   QuorumInfo quorum_info_;
+  std::uint64_t admissions_ = 0;
 };
 
 bool lists_host(const std::vector<model::Node>& nodes, std::uint32_t id);

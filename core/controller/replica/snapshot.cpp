@@ -141,6 +141,7 @@ void ClusterNodes::code(Codec& codec) {
     codec("restarted", restarted_);
     codec("configured", configured_);
   }
+  codec.optional("admissions", admissions_);
   if (codec.is_reading()) {
     note_down_nodes();
   }

@@ -75,7 +75,8 @@ RestartRecord RestartRecorder::current() const {
                        .fenced = node_.nodes().fenced(),
                        .arriving = migrations_.arriving(),
                        .migrations = migrations_.all(),
-                       .ring = node_.view().ring_seq};
+                       .ring = node_.view().ring_seq,
+                       .standing = standing_};
   for (const std::uint32_t id : node_.nodes().down()) {
     if (!lists_host(node_.view().hosts, id) &&
         !cib::may_run_resources(node_.cib(), node_.name_of(id))) {

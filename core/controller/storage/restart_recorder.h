@@ -18,6 +18,10 @@ class RestartRecorder {
   void may_differ() { may_differ_ = true; }
   /// The same after a failed action, with a delay if the record is large.
   void may_differ_after_failure();
+  void set_standing(const records::Standing& standing) {
+    may_differ_ = may_differ_ || standing != standing_;
+    standing_ = standing;
+  }
   /// For Timer::late_record.
   void end_delay();
   void save();
@@ -31,6 +35,7 @@ class RestartRecorder {
   Context& node_;
   LiveMigrations& migrations_;
   std::optional<RestartRecord> saved_;
+  records::Standing standing_;
   bool may_differ_ = false;
   bool is_delayed_ = false;  ///< Timer::late_record is armed
 };

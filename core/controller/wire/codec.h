@@ -27,6 +27,9 @@ void fields(Codec& codec, Welcome& welcome);
 void fields(Codec& codec, IdleRemotes& idle);
 void fields(Codec& codec, FailuresOfRemote& failures);
 void fields(Codec& codec, Migration& migration);
+void fields(Codec& codec, records::Copy& copy);
+void fields(Codec& codec, records::Standing& standing);
+void fields(Codec& codec, RecordMessage& message);
 
 template <class Value>
 std::string encode_cbor(const Value& value) {

@@ -51,6 +51,7 @@ enum class Feature {
   self_healing,         ///< the DC retries failed resources, and clears recovered failures
   agent_details,        ///< nodes publish the details that agents report about instances
   repeated_unfencing,   ///< a lost remote node is unfenced again after a failed fencing
+  records,              ///< the members keep a durable record for each resource
 };
 
 constexpr int level_of(Feature feature) {
@@ -94,6 +95,7 @@ constexpr int level_of(Feature feature) {
     case Feature::self_healing:
     case Feature::agent_details:
     case Feature::repeated_unfencing:
+    case Feature::records:
       return 5;
   }
   return kLevel;

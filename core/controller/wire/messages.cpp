@@ -250,7 +250,7 @@ static void fields(Codec& codec, Envelope& envelope) {
       "shutdown", "leaving", "facts", "report", "give_up", "stored", "end_round", "echo", "fence",
       "fence_step", "fence_step_ended", "fence_ended", "forget_past", "write_dampened", "returned",
       "power_on_ended", "remote_connected", "remote_unreachable", "remote_lost", "remote_returned",
-      "remote_report", "owe", "silent", "adopt", "witnessed"};
+      "remote_report", "owe", "silent", "adopt", "witnessed", "record"};
   // clang-format on
   codec("s", envelope.session);
   codec("w", envelope.sent);

@@ -25,6 +25,7 @@
 #include "core/model/operation.h"
 #include "core/model/values.h"
 #include "core/model/view.h"
+#include "core/records/ledger.h"
 
 namespace mainstay::controller {
 
@@ -262,13 +263,19 @@ struct PlanReport {
   bool operator==(const PlanReport&) const = default;
 };
 
+/// Feature::records. `request`: the sender's client that waits for a write, or 0.
+struct RecordMessage {
+  records::Message message;
+  std::uint64_t request = 0;
+};
+
 using Message =
     std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult, OperationCancelled,
                  OperationLost, NodeAttribute, ShutdownNode, Leaving, QuorumInfo, PlanReport,
                  GiveUp, Stored, EndRound, Barrier, FenceRequested, FenceStep, FenceStepEnded,
                  FenceEnded, ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
                  RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport, OweNotifications,
-                 MemberSilent, AdoptConfiguration, Witnessed>;
+                 MemberSilent, AdoptConfiguration, Witnessed, RecordMessage>;
 
 /// `session` is the sender's. A message is void if the replica has another session for its sender.
 struct Envelope {

@@ -52,6 +52,7 @@ static void fields(Codec& codec, RestartRecord& record) {
   }
   codec.optional("remote_failures", record.remote_failures);
   codec.optional("shutdown_locks", Bytes{record.shutdown_locks}, !record.shutdown_locks.empty());
+  codec.optional("records", record.standing);
   codec.optional("resumable", record.resumable);
   codec.optional("state", record.state, !record.state.snapshot.empty());
 }

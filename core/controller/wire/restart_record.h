@@ -14,6 +14,7 @@
 #include "core/fencing/record.h"
 #include "core/model/view.h"
 #include "core/planner/migrations.h"
+#include "core/records/ledger.h"
 
 namespace mainstay::controller {
 
@@ -76,6 +77,7 @@ struct RestartRecord {
   cib::Failures failures{};  ///< of this node
   RemoteFailures remote_failures{};
   std::string shutdown_locks{};  ///< see cib::shutdown_locks_text()
+  records::Standing standing{};  ///< Feature::records
   std::optional<Resumable> resumable{};
   SavedState state{};  ///< It belongs to `resumable`, and is never sent.
   bool operator==(const RestartRecord&) const = default;

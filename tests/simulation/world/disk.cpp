@@ -246,15 +246,17 @@ Status Disk::create(const std::string& path, std::string_view text, mode_t /*mod
   remove(path);
   Status done = add_name(path, false);
   done = done ? write(path, text) : done;
-  if (done) {
-    done = call(path, {true, [inode = state_->names.at(path)](State& state) {
-                         state.inodes[inode].synced = state.inodes[inode].content;
-                       }});
-  }
+  done = done ? sync(path) : done;
   if (!done) {
     remove(path);
   }
   return done;
+}
+
+Status Disk::sync(const std::string& path) {
+  return call(path, {true, [inode = state_->names.at(path)](State& state) {
+                       state.inodes[inode].synced = state.inodes[inode].content;
+                     }});
 }
 
 Status Disk::sync_directory(const std::string& directory) {

@@ -56,6 +56,7 @@ class Disk final : public Files {
   Status make_directory(const std::string& path, std::optional<mode_t> mode) override;
   Status overwrite(const std::string& path, std::string_view text) override;
   Status create(const std::string& path, std::string_view text, mode_t mode) override;
+  Status sync(const std::string& path) override;
   Status sync_directory(const std::string& directory) override;
   Status rename(const std::string& from, const std::string& to) override;
   Status link(const std::string& existing, const std::string& name) override;
