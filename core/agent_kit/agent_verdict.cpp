@@ -274,12 +274,15 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action,
-                                     AgentOutput output) {
-  const auto command_args = validation_step(cib, id, action);
+                                     AgentOutput output, const Options& meta) {
+  auto command_args = validation_step(cib, id, action);
   if (!command_args) {
     return fail(Errc::not_found, "unable to find a primitive resource: " + id);
   }
-  const auto& [agent, step] = *command_args;
+  auto& [agent, step] = *command_args;
+  for (const auto& [name, value] : meta) {
+    step.meta[name] = value;
+  }
   if (action == "validate-all") {  // It does not look at the running resource.
     return ask(invocation, agent, step, false, output);
   }
@@ -288,7 +291,7 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
       unique != step.meta.end() && cib::parse_boolean(unique->second).value_or(false);
   // The plugin and then the script may each use the whole timeout.
   const auto turn =
-      take_turn(invocation, is_unique ? step.resource : id, 2 * (step.timeout + kGrace));
+      take_turn(invocation, is_unique ? step.resource : id, action, 2 * (step.timeout + kGrace));
   return turn ? ask(invocation, agent, step, false, output) : turn.error();
 }
 

@@ -47,10 +47,11 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 enum class AgentOutput : std::uint8_t { errors, all, trace };
 
 /// Runs an action of a resource on this host, in a turn of the daemon's queue for that resource.
-/// The cluster does not record the result.
+/// The cluster does not record the result. `meta` adds meta attributes.
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action,
-                                     AgentOutput output = AgentOutput::errors);
+                                     AgentOutput output = AgentOutput::errors,
+                                     const Options& meta = {});
 
 /// Runs a fence device's "monitor", "list" or "status" on this host. The latter two succeed if the
 /// device can fence `target`. `meta` adds values of core/agent/fence_meta.h.

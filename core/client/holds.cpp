@@ -11,10 +11,11 @@
 namespace mainstay::cli {
 
 Result<std::optional<ipc::DaemonClient>> take_turn(const Invocation& invocation,
-                                                   const std::string& resource, Duration limit) {
+                                                   const std::string& resource,
+                                                   const std::string& action, Duration limit) {
   auto client = ipc::DaemonClient::connect(invocation.socket);
   const ipc::Hold turn{ipc::Hold::Kind::resource, resource,
-                       std::min<Duration>(limit, std::chrono::hours(24))};
+                       std::min<Duration>(limit, std::chrono::hours(24)), action};
   const auto granted = client ? client->call(turn) : client.error();
   if (!granted && granted.error().code == Errc::limit_exceeded) {
     return granted.error();

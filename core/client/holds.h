@@ -14,7 +14,8 @@ namespace mainstay::cli {
 /// most `limit`, the cluster's actions of the resource wait. The result is empty if the daemon is
 /// not running, is of an earlier release, or this user is not root. Errors: Errc::limit_exceeded.
 Result<std::optional<ipc::DaemonClient>> take_turn(const Invocation& invocation,
-                                                   const std::string& resource, Duration limit);
+                                                   const std::string& resource,
+                                                   const std::string& action, Duration limit);
 
 /// While it exists, `status` shows the procedure as running instead of interrupted.
 class RunningProcedure {

@@ -84,6 +84,9 @@ CommandList quorum_device_commands();
 // remote_nodes.cpp
 CommandList remote_node_commands();
 int distribute_remote_keys(const Invocation& invocation, const Strings& nodes);
+// resource_actions.cpp
+CommandList resource_action_commands();
+CommandList host_action_commands();
 // resource_definition.cpp
 CommandList status_resources_commands();
 CommandList resource_definition_commands();

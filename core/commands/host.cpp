@@ -375,7 +375,8 @@ CommandList cluster_auth_commands() {
 }
 
 Command host_command() {
-  static const std::vector<Command> all = joined({kHostCommands, host_operation_commands()});
+  static const std::vector<Command> all =
+      joined({kHostCommands, host_operation_commands(), host_action_commands()});
   return {.names = "host",
           .text = "Authenticate hosts so that they can manage each other without ssh",
           .commands = all};

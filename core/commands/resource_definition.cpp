@@ -233,64 +233,6 @@ int master(const Invocation& invocation) {
   return make_clone(invocation, args, true);
 }
 
-int run_action_here(const Invocation& invocation, const std::string& action) {
-  if (invocation.cib().is_file()) {
-    return print_error(
-        fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
-  }
-  const auto snapshot = invocation.cib().load();
-  if (!snapshot) {
-    return print_error(snapshot.error());
-  }
-  const auto answer = act_here(invocation, snapshot->cib, invocation.args[0], action,
-                               invocation.has("full") ? AgentOutput::trace : AgentOutput::all);
-  if (!answer) {
-    return print_error(answer.error());
-  }
-  if (answer->timed_out || !answer->fault.empty()) {
-    return print_error(
-        fail(Errc::unavailable,
-             formatted("the {} action of resource '{}' failed: {}", action, invocation.args[0],
-                       answer->timed_out ? "the agent timed out" : answer->fault)));
-  }
-  print(formatted("Operation {} of {} returned {} ({}){}\n", action, invocation.args[0],
-                  answer->exit_code, model::exit_code_text(answer->exit_code),
-                  answer->reason.empty() ? "" : ": " + answer->reason));
-  return answer->exit_code == model::kOcfOk ? kDone : kFailed;
-}
-
-/// "debug-start" and its like.
-template <const char* const& kAction>
-int debug(const Invocation& invocation) {
-  if (invocation.args.size() != 1) {
-    return print_usage_error(
-        formatted("'resource debug-{}' requires exactly one resource ID", kAction));
-  }
-  return run_action_here(invocation, kAction);
-}
-
-int custom_action(const Invocation& invocation) {
-  if (invocation.args.size() != 2) {
-    return print_usage_error("'resource action' requires a resource ID and an action");
-  }
-  const std::string& action = invocation.args[1];
-  // These would change the resource's state behind the cluster's back.
-  constexpr auto kFencing = std::to_array<std::string_view>({"on", "off", "reboot"});
-  if (!model::can_recur(action) || action == "notify" || std::ranges::count(kFencing, action) > 0) {
-    return print_error(fail(Errc::invalid_input,
-                            formatted("the action '{}' is reserved for the cluster. For debugging, "
-                                      "see 'mainstay resource debug-start --help'",
-                                      action)));
-  }
-  return run_action_here(invocation, action);
-}
-
-constexpr const char* kDebugStart = "start";
-constexpr const char* kDebugStop = "stop";
-constexpr const char* kDebugMonitor = "monitor";
-constexpr const char* kDebugPromote = "promote";
-constexpr const char* kDebugDemote = "demote";
-
 int latency(const Invocation& invocation) {
   const auto times = invocation.cib().monitor_times();
   if (!times) {
@@ -410,64 +352,6 @@ constexpr auto kCloneCommands = command_table({
      .can_wait = true},
 });
 
-constexpr auto kDebugOptions =
-    std::to_array<OptionSpec>({{"--full",
-                                "Also show debug messages, and a trace of the script's commands. "
-                                "The trace can contain secrets",
-                                OptionSpec::Kind::flag}});
-
-constexpr auto kDebugCommands = command_table({
-    with_heading("Debugging",
-                 {.names = "debug-start",
-                  .text = "Run the start action of a resource on this node, bypassing the cluster\n"
-                          "Constraints are ignored. Starting a resource that is active on another "
-                          "node can corrupt data.",
-                  .args = "ID",
-                  .example = "mainstay resource debug-start Web",
-                  .run = debug<kDebugStart>,
-                  .options = kDebugOptions}),
-    {.names = "debug-stop",
-     .text = "Run the stop action of a resource on this node, bypassing the cluster\n"
-             "Constraints are ignored. If the resource is managed, the cluster can treat the "
-             "change as a failure.",
-     .args = "ID",
-     .example = "mainstay resource debug-stop Web",
-     .run = debug<kDebugStop>,
-     .options = kDebugOptions},
-    {.names = "debug-monitor",
-     .text = "Run the monitor action of a resource on this node, bypassing the cluster\n"
-             "The cluster does not record the result.",
-     .args = "ID",
-     .example = "mainstay resource debug-monitor Web",
-     .run = debug<kDebugMonitor>,
-     .options = kDebugOptions},
-    {.names = "debug-promote",
-     .text = "Run the promote action of a resource on this node, bypassing the cluster\n"
-             "Constraints are ignored. Promoting a second instance can corrupt data.",
-     .args = "ID",
-     .example = "mainstay resource debug-promote db",
-     .run = debug<kDebugPromote>,
-     .options = kDebugOptions},
-    {.names = "debug-demote",
-     .text = "Run the demote action of a resource on this node, bypassing the cluster\n"
-             "Constraints are ignored. If the resource is managed, the cluster can treat the "
-             "change as a failure.",
-     .args = "ID",
-     .example = "mainstay resource debug-demote db",
-     .run = debug<kDebugDemote>,
-     .options = kDebugOptions},
-    {.names = "action",
-     .text = "Run a custom action of a resource's agent on this node\n"
-             "The action receives the resource's parameters. Its timeout is that of the "
-             "resource's operation of the same name, but at least 20 seconds. The cluster does not "
-             "record "
-             "the result.",
-     .args = "ID ACTION",
-     .example = "mainstay resource action db checkpoint",
-     .run = custom_action,
-     .options = kDebugOptions},
-});
-
 }  // namespace
 
 CommandList status_resources_commands() {
@@ -482,7 +366,7 @@ Command resource_command() {
   static const std::vector<Command> all = joined(
       {resource_definition_commands(), resource_relocation_commands(), resource_edit_commands(),
        kCloneCommands, resource_secret_commands(), common_resource_commands(),
-       description_commands(), resource_agent_commands(), kDebugCommands});
+       description_commands(), resource_agent_commands(), resource_action_commands()});
   return {.names = "resource",
           .text = "Manage cluster resources",
           .example = "mainstay resource",

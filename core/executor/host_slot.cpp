@@ -255,7 +255,9 @@ void HostSlot::on_frame(const Frame& frame) {
   } else if (const auto* changed = std::get_if<ChangedFrame>(&frame)) {
     listener_.changed(changed->resource);
   } else if (const auto* attribute = std::get_if<AttributeFrame>(&frame)) {
-    listener_.attribute(attribute->update);
+    model::AttributeUpdate update = attribute->update;
+    update.is_private = model::is_agent_report(update.name, model::AgentReport::Kind::shared);
+    listener_.attribute(update);
   } else if (const auto* report = std::get_if<ReportFrame>(&frame)) {
     on_report(*report);
   } else if (const auto* hello = std::get_if<ReadyFrame>(&frame)) {

@@ -346,6 +346,7 @@ case $verb in
   await-members) await_members "$@" ;;
   inspect) require mainstay mainstay && mainstay host inspect "$@" ;;
   stop-resource) stop_resource "$1" ;;
+  agent-command) mainstay host agent-command "$1" ;;
   boot-id) cat "$BOOT_ID" ;;
   reboot) reboot_once "$1" ;;
   resume-reboot) resume_reboot ;;

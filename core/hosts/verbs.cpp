@@ -81,6 +81,7 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"await-members", 2, true},
     {"inspect", 2, true},
     {"stop-resource", 1},
+    {"agent-command", 1},
     {"boot-id", 0, true},
     {"reboot", 1},
     {"resume-reboot"},

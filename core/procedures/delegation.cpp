@@ -13,6 +13,7 @@
 #include "core/cib_edit/remote_nodes.h"
 #include "core/client/acting_user.h"
 #include "core/hosts/root_service.h"
+#include "core/procedures/agent_command.h"
 #include "core/procedures/node_records.h"
 #include "core/procedures/preflight.h"
 #include "core/procedures/resource_inspection.h"
@@ -38,6 +39,18 @@ Result<cib::User> requesting_user() {
   return acting_user(entry->pw_name);
 }
 
+/// An undeclared action may do anything, so it remains with root.
+Result<HostOutcome> perform_agent_command(const Invocation& invocation, const Snapshot& at,
+                                          std::string_view json) {
+  const auto command = decode_agent_command(json);
+  const auto declared = command ? check_agent_command(invocation, at, *command) : command.error();
+  if (declared && declared->description.empty()) {
+    return fail(Errc::permission_denied,
+                "the agent does not declare this action as a command. Run it on a node, as root");
+  }
+  return declared ? run_agent_command(invocation, at, *command) : declared.error();
+}
+
 Result<HostOutcome> perform_request(const Invocation& invocation, const std::string& request) {
   const auto user = requesting_user();
   const auto at = user ? running_or_stored_cib(invocation) : user.error();
@@ -55,7 +68,7 @@ Result<HostOutcome> perform_request(const Invocation& invocation, const std::str
     auto json = node_record(invocation, *at, *user, topic, std::string(subject));
     return json ? Result<HostOutcome>(HostOutcome{kDone, std::move(*json)}) : json.error();
   }
-  if (request != kResumeReboot) {
+  if (request != kResumeReboot && !request.starts_with(kAgentCommand)) {
     return fail(Errc::invalid_input,
                 "unknown request to mainstay-operations. Run the command as root");
   }
@@ -63,6 +76,9 @@ Result<HostOutcome> perform_request(const Invocation& invocation, const std::str
     if (const Status allowed = cib::may_fence(at->cib, node, *user); !allowed) {
       return allowed.error();
     }
+  }
+  if (request.starts_with(kAgentCommand)) {
+    return perform_agent_command(invocation, *at, subject);
   }
   const Status started = continue_in_background(host_name(), Way::automatic);
   return started ? Result<HostOutcome>(HostOutcome{}) : started.error();

@@ -5,7 +5,9 @@ mainstay_library(agent_host
           action_log.cpp exit_watch.cpp health_checks.cpp leftovers.cpp process_table.cpp script_services.cpp service_record.cpp stop_repetition.cpp subreaper.cpp
           action_record.cpp exclusive_runner.cpp process_mark.cpp bundle_containers.cpp connection_agent.cpp replica_runtime.cpp
           digest.cpp fence_plugin.cpp installed_script.cpp inventory_cache.cpp script_code.cpp script_rules.cpp successors.cpp
-  DEPENDS mainstay_base mainstay_http mainstay_model mainstay_agent mainstay_ocf_compat mainstay_executor mainstay_remote_key)
+          cluster_records.cpp crash_report.cpp
+  DEPENDS mainstay_base mainstay_http mainstay_model mainstay_agent mainstay_ocf_compat mainstay_executor mainstay_remote_key
+          mainstay_ipc mainstay_corosync_conf)
 target_link_libraries(mainstay_agent_host PRIVATE PkgConfig::capng mainstay_hashes Boost::headers ${CMAKE_DL_LIBS} Threads::Threads)
 mainstay_program(mainstay-agent-host DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay
   SOURCES main.cpp DEPENDS mainstay_agent_host)

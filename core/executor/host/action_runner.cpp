@@ -5,7 +5,9 @@
 #include <chrono>
 #include <utility>
 
+#include "core/base/own_program.h"
 #include "core/executor/host/action_log.h"
+#include "core/executor/host/cluster_records.h"
 #include "core/executor/host/fence_plugin.h"
 #include "core/executor/host/parameter_kinds.h"
 #include "core/executor/host/process_mark.h"
@@ -108,10 +110,12 @@ agent::ActionResult observe(agent::PluginInstance& plugin, agent::AgentCall& cal
 
 }  // namespace
 
-NativeRunner::NativeRunner(PluginLibrary library, InstalledScript& script,
+NativeRunner::NativeRunner(PluginLibrary library, const std::string& file, InstalledScript& script,
                            std::string state_directory, Watches::Tell changed,
                            agent::AttributeSink attributes)
     : library_(std::move(library)),
+      file_(std::filesystem::absolute(file)),
+      ocf_program_(std::filesystem::path(own_program()).replace_filename("mainstay-ocf")),
       script_(script),
       kinds_(kinds_of(agent::describe(library_.table()))),
       state_directory_(std::move(state_directory)),
@@ -122,7 +126,12 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionL
   const std::uint64_t id = frame.id;
   std::vector<std::string> secrets = std::move(frame.secrets);
   agent::AgentCall call = call_of(std::move(frame), state_directory_);
+  std::ranges::move(agent::declared_secrets(library_.table(), call), std::back_inserter(secrets));
   ActionLog output(call, std::move(secrets), agent::LogSeverity::warning);
+  ClusterRecords records(call, attributes_);
+  call.records = &records;
+  call.ocf_program = ocf_program_.c_str();
+  call.plugin_file = file_.c_str();
   const agent::LogSink log = output.sink();
   call.is_cancelled = link.is_cancelled;
   call.on_detail = [&output](auto name, auto value) { output.set_detail(name, value); };

@@ -45,8 +45,8 @@ class NativeRunner final : public ActionRunner {
   /// `changed` receives a resource for which a watch has reported a change. `attributes` receives
   /// the node attributes that actions set. Both are called from any thread.
   /// `script` must outlive this.
-  NativeRunner(PluginLibrary library, InstalledScript& script, std::string state_directory,
-               Watches::Tell changed, agent::AttributeSink attributes);
+  NativeRunner(PluginLibrary library, const std::string& file, InstalledScript& script,
+               std::string state_directory, Watches::Tell changed, agent::AttributeSink attributes);
   executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
   void unwatch(const std::string& resource) override;
 
@@ -55,6 +55,8 @@ class NativeRunner final : public ActionRunner {
   void forget(const std::string& key);
 
   PluginLibrary library_;
+  std::string file_;
+  std::string ocf_program_;
   InstalledScript& script_;
   model::ParameterKinds kinds_;
   std::string state_directory_;

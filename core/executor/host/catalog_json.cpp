@@ -17,6 +17,12 @@ Json to_json(const agent::ParameterInfo& parameter) {
               {"replaced_with", parameter.replaced_with},
               {"shortdesc", parameter.shortdesc},
               {"longdesc", parameter.longdesc}};
+  if (!parameter.options.empty()) {
+    out["options"] = parameter.options;
+  }
+  if (parameter.secret) {
+    out["secret"] = true;
+  }
   if (parameter.default_value) {
     out["default"] = *parameter.default_value;
   }
@@ -33,6 +39,11 @@ Json to_json(const agent::ActionInfo& action) {
   }
   if (action.depth) {
     out["depth"] = *action.depth;
+  }
+  if (!action.description.empty()) {
+    out.update({{"description", action.description},
+                {"arguments", action.arguments},
+                {"destructive", action.destructive}});
   }
   if (!action.role.empty()) {
     out["role"] = action.role;
@@ -88,6 +99,8 @@ agent::ParameterInfo parameter_of(const Json& map) {
   if (map.contains("default")) {
     parameter.default_value = map.at("default").get<std::string>();
   }
+  parameter.options = map.value("options", parameter.options);
+  parameter.secret = map.value("secret", false);
   return parameter;
 }
 
@@ -104,6 +117,9 @@ agent::ActionInfo action_of(const Json& map) {
     action.depth = map.at("depth").get<int>();
   }
   action.role = map.value("role", "");
+  action.description = map.value("description", "");
+  action.arguments = map.value("arguments", action.arguments);
+  action.destructive = map.value("destructive", false);
   return action;
 }
 

@@ -18,6 +18,7 @@
 #include "core/executor/host/action_runner.h"
 #include "core/executor/host/bundle_containers.h"
 #include "core/executor/host/confinement.h"
+#include "core/executor/host/crash_report.h"
 #include "core/executor/host/exclusive_runner.h"
 #include "core/executor/host/health_checks.h"
 #include "core/executor/host/installed.h"
@@ -100,6 +101,7 @@ int serve_plugin(const Options& options, const std::string& file) {
     return 1;
   }
   end_without_destructors();
+  report_crashes(file, library->table().type);
   // A service inherits the restriction, and could then run no setuid program such as sudo.
   if (library->table().leaves_processes == 0 || library->table().capabilities != nullptr) {
     refuse_privileges();
@@ -127,7 +129,7 @@ int serve_plugin(const Options& options, const std::string& file) {
   report_build("");
   InstalledScript script(installation_of(options), library->table(), report_build);
   NativeRunner runner(
-      std::move(*library), script, options.state_directory,
+      std::move(*library), file, script, options.state_directory,
       [&socket](const std::string& resource) {
         send_frame(socket, executor::ChangedFrame{resource});
       },

@@ -5,6 +5,7 @@
 //     #!…/libexec/mainstay/mainstay-ocf PLUGIN
 //
 // so that its arguments are PLUGIN, the path of that file and the action.
+// For a background job, PLUGIN is the absolute path of the plugin.
 #include <unistd.h>
 
 #include <chrono>
@@ -16,7 +17,12 @@
 #include <vector>
 
 #include "core/agent/agent_info.h"
+#include "core/base/files.h"
+#include "core/base/format.h"
 #include "core/base/process.h"
+#include "core/executor/host/action_log.h"
+#include "core/executor/host/cluster_records.h"
+#include "core/executor/host/crash_report.h"
 #include "core/executor/host/installed.h"
 #include "core/executor/host/installed_script.h"
 #include "core/executor/host/plugin_library.h"
@@ -78,7 +84,13 @@ int become_script(const agent::AgentInfo& info, const std::string& action,
 std::string metadata_for_all(agent::AgentInfo info, const std::string& file) {
   info.type = std::filesystem::path(file).filename();
   std::erase_if(info.translations, [](const auto& one) { return one.parameter.empty(); });
+  for (agent::ActionInfo& action : info.actions) {
+    action.description.clear();
+  }
   for (agent::ParameterInfo& parameter : info.parameters) {
+    parameter.secret = false;
+    parameter.type = parameter.options.empty() ? parameter.type : "string";
+    parameter.options.clear();
     if (parameter.deprecated) {
       parameter.deprecated = false;
       parameter.shortdesc += parameter.replaced_with.empty()
@@ -105,9 +117,34 @@ int usage(const std::string& file, const agent::AgentInfo& info) {
   return 0;
 }
 
+/// mainstay_agent_job.h reads the two files. Only a job can use the record: another cluster manager
+/// has none.
+int run_job(const agent::abi::Plugin& plugin, agent::AgentCall call, const std::string& files) {
+  agent::PluginInstance instance(plugin);
+  call.timeout = std::chrono::years(1);
+  call.deadline = std::chrono::steady_clock::now() + call.timeout;
+  const agent::AttributeSink no_attributes;
+  ClusterRecords records(call, no_attributes);
+  call.records = &records;
+  ActionLog output(call, agent::declared_secrets(plugin, call), agent::LogSeverity::error);
+  call.on_progress = [&](const std::string& text) {
+    static_cast<void>(
+        system_files().replace_unsynced(files + ".progress", output.without_secrets(text)));
+  };
+  const agent::ActionResult result =
+      instance.run(call, [&](auto severity, const std::string& line) {
+        log_line(severity, output.without_secrets(line));
+      });
+  const std::string reason = output.without_secrets(result.reason);
+  static_cast<void>(system_files().replace_unsynced(
+      files + ".result", formatted("{} {}", code_of(result.code), reason)));
+  return end_with(result.code, reason);
+}
+
 int run(const std::string& plugin, const std::string& file, const std::string& action) {
-  const Result<PluginLibrary> library =
-      PluginLibrary::load(plugin_directory() + "/" + plugin + ".so");
+  const std::string library_file =
+      plugin.starts_with('/') ? plugin : plugin_directory() + "/" + plugin + ".so";
+  const Result<PluginLibrary> library = PluginLibrary::load(library_file);
   if (!library) {
     return end_with(OcfExitCode::err_installed,
                     "plugin " + plugin + ": " + library.error().context);
@@ -130,6 +167,10 @@ int run(const std::string& plugin, const std::string& file, const std::string& a
   call.deadline = std::chrono::steady_clock::now() + call.timeout;
   std::error_code ignored;
   std::filesystem::create_directories(call.state_directory, ignored);
+  report_crashes(library_file, library->table().type);
+  if (const auto job = call.meta.find(agent::kJobFiles); job != call.meta.end()) {
+    return run_job(library->table(), call, job->second);
+  }
   agent::PluginInstance instance(library->table());
   const auto refusal = InstalledScript({}, library->table()).admit(call, log_line).refusal;
   const agent::ActionResult result =

@@ -35,7 +35,7 @@ model::ParameterKinds parameter_kinds(const agent::AgentInfo& info) {
     if (kinds.restart && (reloads ? !parameter.reloadable : parameter.unique)) {
       add(*kinds.restart, parameter.name);
     }
-    if (is_one_of(kSecrets, parameter.name)) {
+    if (parameter.secret || is_one_of(kSecrets, parameter.name)) {
       add(kinds.secret, parameter.name);
     }
   }
