@@ -77,11 +77,11 @@ class Bmcs:
         """Without cipher=3 each call takes ten seconds: this ipmi_sim does not tell which suites it has."""
         return f"ip={self.address(host)} username={USER} password={PASSWORD} lanplus=1 cipher=3"
 
-    def device_commands(self, nodes, program="mainstay"):
+    def device_commands(self, nodes, program="mainstay", race_delay=RACE_DELAY):
         """One device for each node. The first of two nodes wins a fence race. pcs accepts the same commands."""
         commands = []
         for node in nodes:
-            delay = f" pcmk_delay_base={RACE_DELAY}" if len(nodes) == 2 and node == nodes[0] else ""
+            delay = f" pcmk_delay_base={race_delay}" if race_delay and len(nodes) == 2 and node == nodes[0] else ""
             commands.append(f"{program} stonith create ipmi-{node} fence_ipmilan {self.parameters(node)} pcmk_host_list={node}{delay}")
             if len(nodes) > 1:
                 commands.append(f"{program} constraint location ipmi-{node} avoids {node}")

@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: Apache-2.0
+"""PostgreSQL on all hosts of a lab, independent of the program that manages it."""
+
+import os
+import shlex
+from concurrent.futures import ThreadPoolExecutor
+from typing import Callable, Iterable
+
+from . import packages
+from .lab import Lab
+from .network import CLIENT_NUMBER, SERVICE
+from .postgresql_layouts import DEBIAN, DEBIAN_BINDIR, Layout
+from .process import Answer, call
+from .running import ROOT
+
+ADDRESS = f"{SERVICE}.10"
+PACKAGES = f"{ROOT}/out/lab/packages"
+CLIENT_RULE = f"host postgres writer {SERVICE}.{CLIENT_NUMBER}/32 trust"
+# A replica returns NULL instead of an error, so that the clients do not fill its log.
+SCHEMA = """
+CREATE ROLE writer LOGIN;
+CREATE TABLE written (n bigint PRIMARY KEY);
+CREATE FUNCTION write_row(n bigint) RETURNS text LANGUAGE plpgsql SECURITY DEFINER AS $$
+BEGIN
+  IF pg_is_in_recovery() THEN
+    RETURN NULL;
+  END IF;
+  INSERT INTO written VALUES (n);
+  RETURN pg_read_file('/etc/hostname') || left(pg_walfile_name(pg_current_wal_insert_lsn()), 8);
+END $$;
+"""
+
+
+class PostgresqlServers:
+    def __init__(self, lab: Lab, layout: Layout = DEBIAN) -> None:
+        self.lab, self.layout = lab, layout
+        self.nodes = list(lab.hosts)
+
+    def running_nodes(self) -> list[str]:
+        return [node for node in self.nodes if self.lab.hosts[node].pid is not None]
+
+    def run(self, node: str, command: str, check: bool = True, timeout: float = 120) -> Answer:
+        return self.lab.hosts[node].run(command, check=check, timeout=timeout)
+
+    def as_postgres(self, node: str, command: str, check: bool = True, timeout: float = 120) -> Answer:
+        """Runs shell text with the layout's programs in PATH, and with PGDATA."""
+        return self.run(node, f"cd / && PATH={self.layout.bindir}:$PATH PGDATA={self.layout.pgdata} HOME=~postgres USER=postgres "
+                              f"setpriv --reuid=postgres --regid=postgres --init-groups bash -c {shlex.quote(command)}", check, timeout)
+
+    def sql(self, node: str, text: str, timeout: float = 60) -> str:
+        """Returns one line for each row, with | between the columns. Each statement is a transaction. Raises LabError."""
+        return self.as_postgres(node, f"psql -XAtq -v ON_ERROR_STOP=1 <<<{shlex.quote(text)}", timeout=timeout).out.strip()
+
+    def on_each(self, work: Callable[[str], object], nodes: Iterable[str] | None = None) -> None:
+        with ThreadPoolExecutor() as workers:
+            list(workers.map(work, self.nodes if nodes is None else nodes))
+
+    def mount_small_disks(self, megabytes: int) -> None:
+        """Gives Debian's layout a file system in memory, which outlasts a power loss. Call it before the boot."""
+        for host in self.lab.hosts.values():
+            os.makedirs(f"{host.root}/var/lib/postgresql", exist_ok=True)
+            call("mount", "-t", "tmpfs", "-o", f"size={megabytes}m,mode=0755", "mainstay-lab-database", f"{host.root}/var/lib/postgresql")
+
+    def boot(self, *more_packages: str) -> None:
+        """Boots the hosts and installs PostgreSQL, without any database cluster."""
+        has_server = os.path.exists(f"{self.lab.hosts[self.nodes[0]].root}{DEBIAN_BINDIR}/postgres")
+        names = [*more_packages] if has_server else ["postgresql", *more_packages]
+        if names:
+            packages.fetch(names, PACKAGES)
+        self.lab.boot_all()
+        if names:
+            self.on_each(lambda node: packages.install(self.lab.hosts[node], names, PACKAGES))
+        # A database cluster of the machine would have the same system identifier on all hosts.
+        self.on_each(lambda node: self.run(node, "systemctl disable postgresql && rm -rf /etc/postgresql/* /var/lib/postgresql/* "
+                                                 f"/var/log/postgresql/* && chown postgres: /var/lib/postgresql && {self.layout.arrange}"))
+
+    def create_databases(self, empty: bool = False) -> None:
+        """The first node gets a stopped database with the writers' table. The others get an unused cluster or an empty directory."""
+        self.on_each(lambda node: self.run(node, f"cd / && {self.layout.create} && "
+                                                 f"echo '{CLIENT_RULE}' >>{self.layout.config_directory}/pg_hba.conf", timeout=600))
+        self.start_by_hand(self.nodes[0])
+        self.sql(self.nodes[0], SCHEMA)
+        self.stop_by_hand(self.nodes[0])
+        if empty:
+            self.on_each(self.remove_data, self.nodes[1:])
+
+    def remove_data(self, node: str) -> None:
+        self.run(node, f"find {self.layout.pgdata} -mindepth 1 -delete")
+
+    def configure(self, node: str, settings: str) -> None:
+        """Appends lines to postgresql.conf."""
+        self.run(node, f"echo {shlex.quote(settings)} >>{self.layout.config_directory}/postgresql.conf")
+
+    def start_by_hand(self, node: str) -> None:
+        self.as_postgres(node, f"pg_ctl start -l /var/log/postgresql/by-hand.log -D {self.layout.config_directory}")
+
+    def stop_by_hand(self, node: str, mode: str = "fast") -> None:
+        self.as_postgres(node, f"pg_ctl stop -m {mode}")
+
+    def signal_postmaster(self, node: str, signal: str = "KILL") -> None:
+        self.run(node, f"kill -{signal} $(head -1 {self.layout.pgdata}/postmaster.pid)")
+
+    def save_logs(self, directory: str) -> None:
+        """Saves the servers' log files. The journals have the rest."""
+        os.makedirs(directory, exist_ok=True)
+        for node in self.running_nodes():
+            with open(f"{directory}/{node}.postgresql.log", "w", encoding="utf-8") as file:
+                file.write(self.run(node, f"tail -v -n 50000 /var/log/postgresql/*.log {self.layout.pgdata}/log/*", check=False).out)
