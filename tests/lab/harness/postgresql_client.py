@@ -46,6 +46,7 @@ class Session:
             while not any(select.select(*sockets, [], RECONNECT_S)):
                 if time.monotonic() > deadline or self._has_moved():
                     raise TimeoutError
+        self._owner = self._owner or hardware_address(self._address)
 
     def commit(self, number: int) -> str | None:
         """Returns the server and the timeline if the row was acknowledged. A cancelled commit succeeds with a warning."""

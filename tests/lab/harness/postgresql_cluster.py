@@ -14,7 +14,7 @@
 import contextlib
 import json
 import shlex
-from typing import Any, Iterable, Iterator
+from typing import Any, Iterable
 
 from .bmc import RACE_DELAY
 from .errors import LabError
@@ -23,7 +23,6 @@ from .network import HEARTBEAT, SERVICE
 from .postgresql_layouts import DEBIAN, Layout
 from .postgresql_servers import ADDRESS, PostgresqlServers
 from .process import poll
-from .running import ROOT
 
 DEBS = ("mainstay", "mainstay-agent-postgresql")
 NOTE = "/var/lib/mainstay-postgresql/db/note"
@@ -35,6 +34,7 @@ class PostgresqlCluster(PostgresqlServers):
 
     timeout = 120.0
     poll_interval = 0.2
+    description = f"timeout 10 mainstay status --full; timeout 10 mainstay resource record db; cat {NOTE}; {PostgresqlServers.description}"
 
     def __init__(self, lab: Lab, layout: Layout = DEBIAN, fast: bool = False, second_link: bool = False,
                  priority_fencing_delay: str = "", race_delay: str = RACE_DELAY) -> None:
@@ -153,29 +153,6 @@ class PostgresqlCluster(PostgresqlServers):
         _require(seen == ["f", f"{len(nodes) - 1}|{len(synchronous)}"], f"recovery and streaming|synchronous replicas of {primary}: {seen}")
         _require(bool(self.run(primary, f"ip -o address show to {ADDRESS}").out), f"{primary} does not have the address")
         return primary
-
-    def describe(self) -> str:
-        """The status, the record, the note and the processes, as seen on each node."""
-        command = f"timeout 10 mainstay status --full; timeout 10 mainstay resource record db; cat {NOTE}; ps -u postgres -o pid,stat,args"
-        parts = []
-        for node in self.nodes:
-            try:
-                parts.append(f"-- {node}:\n{self.run(node, command, check=False, timeout=self.timeout / 4).out}")
-            except LabError as error:
-                parts.append(f"-- {error}")
-        return "\n".join(parts)
-
-    @contextlib.contextmanager
-    def diagnosed(self, name: str) -> Iterator[None]:
-        """After a failure in the block, prints describe() and saves the servers' logs in out/lab/<name>/."""
-        try:
-            yield
-        except Exception:
-            print(self.describe(), flush=True)
-            with contextlib.suppress(LabError):
-                self.save_logs(f"{ROOT}/out/lab/{name}")
-                print(f"-- logs of PostgreSQL: {ROOT}/out/lab/{name}", flush=True)
-            raise
 
 
 def _require(condition: bool, problem: str) -> None:

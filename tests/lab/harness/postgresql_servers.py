@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """PostgreSQL on all hosts of a lab, independent of the program that manages it."""
 
+import contextlib
 import os
 import shlex
 from concurrent.futures import ThreadPoolExecutor
-from typing import Callable, Iterable
+from typing import Callable, Iterable, Iterator
 
 from . import packages
+from .errors import LabError
 from .lab import Lab
 from .network import CLIENT_NUMBER, SERVICE
 from .postgresql_layouts import DEBIAN, DEBIAN_BINDIR, Layout
@@ -15,6 +17,7 @@ from .running import ROOT
 
 ADDRESS = f"{SERVICE}.10"
 PACKAGES = f"{ROOT}/out/lab/packages"
+DATABASE_DISK = "/var/lib/postgresql"  # of Debian's layout
 CLIENT_RULE = f"host postgres writer {SERVICE}.{CLIENT_NUMBER}/32 trust"
 # A replica returns NULL instead of an error, so that the clients do not fill its log.
 SCHEMA = """
@@ -32,6 +35,8 @@ END $$;
 
 
 class PostgresqlServers:
+    description = "ps -u postgres -o pid,stat,args"  # the command that shows the state of a node
+
     def __init__(self, lab: Lab, layout: Layout = DEBIAN) -> None:
         self.lab, self.layout = lab, layout
         self.nodes = list(lab.hosts)
@@ -55,11 +60,11 @@ class PostgresqlServers:
         with ThreadPoolExecutor() as workers:
             list(workers.map(work, self.nodes if nodes is None else nodes))
 
-    def mount_small_disks(self, megabytes: int) -> None:
-        """Gives Debian's layout a file system in memory, which outlasts a power loss. Call it before the boot."""
+    def mount_small_disks(self, megabytes: int, directory: str = DATABASE_DISK) -> None:
+        """Gives each host a file system in memory, which outlasts a power loss. Call it before the boot."""
         for host in self.lab.hosts.values():
-            os.makedirs(f"{host.root}/var/lib/postgresql", exist_ok=True)
-            call("mount", "-t", "tmpfs", "-o", f"size={megabytes}m,mode=0755", "mainstay-lab-database", f"{host.root}/var/lib/postgresql")
+            os.makedirs(host.root + directory, exist_ok=True)
+            call("mount", "-t", "tmpfs", "-o", f"size={megabytes}m,mode=0755", "mainstay-lab-disk", host.root + directory)
 
     def boot(self, *more_packages: str) -> None:
         """Boots the hosts and installs PostgreSQL, without any database cluster."""
@@ -97,6 +102,11 @@ class PostgresqlServers:
     def stop_by_hand(self, node: str, mode: str = "fast") -> None:
         self.as_postgres(node, f"pg_ctl stop -m {mode}")
 
+    def copy_by_hand(self, source: str, node: str) -> None:
+        """Requires a rule that trusts the user postgres for replication."""
+        self.remove_data(node)
+        self.as_postgres(node, f"pg_basebackup -h {source} -D $PGDATA --checkpoint=fast")
+
     def signal_postmaster(self, node: str, signal: str = "KILL") -> None:
         self.run(node, f"kill -{signal} $(head -1 {self.layout.pgdata}/postmaster.pid)")
 
@@ -106,3 +116,24 @@ class PostgresqlServers:
         for node in self.running_nodes():
             with open(f"{directory}/{node}.postgresql.log", "w", encoding="utf-8") as file:
                 file.write(self.run(node, f"tail -v -n 50000 /var/log/postgresql/*.log {self.layout.pgdata}/log/*", check=False).out)
+
+    def describe(self) -> str:
+        parts = []
+        for node in self.nodes:
+            try:
+                parts.append(f"-- {node}:\n{self.run(node, self.description, check=False, timeout=60).out}")
+            except LabError as error:
+                parts.append(f"-- {error}")
+        return "\n".join(parts)
+
+    @contextlib.contextmanager
+    def diagnosed(self, name: str) -> Iterator[None]:
+        """After a failure in the block, prints describe() and saves the servers' logs in out/lab/<name>/."""
+        try:
+            yield
+        except Exception:
+            print(self.describe(), flush=True)
+            with contextlib.suppress(LabError):
+                self.save_logs(f"{ROOT}/out/lab/{name}")
+                print(f"-- logs of PostgreSQL: {ROOT}/out/lab/{name}", flush=True)
+            raise

@@ -24,7 +24,7 @@ class PostgresqlWriters:
         if importlib.util.find_spec("psycopg2") is None:
             raise CannotRun("python3-psycopg2 is not installed: packaging/install-deps lab")
         self._servers, self._pause = servers, pause
-        self._routes = {name: f"{SERVICE}.{number}" for name, number in servers.lab.numbers.items()}
+        self._routes = {node: f"{SERVICE}.{servers.lab.numbers[node]}" for node in servers.nodes}
         self.main_route = THROUGH_ADDRESS if has_address else None
         if has_address:
             self._routes[THROUGH_ADDRESS] = ADDRESS
