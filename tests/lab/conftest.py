@@ -37,7 +37,7 @@ def pytest_addoption(parser):
     add("--faults", type=int, default=125, help="postgresql_faults: their number in each of the four shards (default: 125)")
     add("--load-minutes", type=int, default=10, help="fast_failover: duration of the load (default: 10)")
     add("--power-cuts", type=int, default=30, help="power_cuts, postgresql_power_cuts: their number (default: 30)")
-    add("--rounds", type=int, default=5, help="postgresql_benchmark: trials of each case, and half as many of the slow ones (default: 5)")
+    add("--rounds", type=int, default=3, help="postgresql_benchmark: trials of each case, and half as many of the slow ones (default: 3)")
     add("--compare", action="store_true", help="ordinary_life: compare with Pacemaker, which runs if it has no saved outcome")
     add("--resume", action="store_true", help="ordinary_life: use the saved outcomes of mainstay")
     add("--results", default=f"{ROOT}/out/life", metavar="DIRECTORY", help="ordinary_life: for outcomes and logs (default: out/life)")

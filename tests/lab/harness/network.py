@@ -83,6 +83,11 @@ class Network:
         for interface in interfaces:
             self._ip(self.switch, "link", "set", self._port(host, interface), state)
 
+    def set_forwarding(self, host, interface, forwards):
+        """Without forwarding, the switch drops the packets of the interface, whose link stays up."""
+        bridge = ("master", self._wires[interface][0]) if forwards else ("nomaster",)
+        self._ip(self.switch, "link", "set", self._port(host, interface), *bridge)
+
     def down(self):
         remove_namespaces(self.lab_name)
 
