@@ -14,6 +14,7 @@ set(night_first_month_parameters getting_started haproxy pgsql mariadb redis drb
 set(night_generated_parity_parameters 2 3 remote notify2 notify3)
 set(night_host_interruptions_parameters SIGINT SIGKILL node administrator)
 set(night_partial_agents_parameters bookworm trixie sid)
+set(night_postgresql_faults_parameters 2a 2b 3a 3b)
 set(night_self_healing_parameters 2 3 events)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
@@ -23,12 +24,14 @@ set(gate night_safety night_runtime_guarantees night_runtime_rules night_fencing
 
 # These depend on timing, or need both processor cores, as emulated machines do.
 set(alone "fast_failover|switchover_benchmark|nfs|shell_agents|script_events|watchdog|power_cuts|ordinary_life|remote_connections|soak"
-  "virtual_machines|fault_injection_.*|generated_parity_.*|first_month_drbd|storage_.*")
+  "postgresql_benchmark|postgresql_power_cuts|virtual_machines|fault_injection_.*|generated_parity_.*|first_month_drbd|storage_.*")
 list(JOIN alone "|" alone)
 
 # The random tests: their minutes, the step between their seeds, and the size of one run.
 set(night_fault_injection_random 35 1 --days 5)
 set(night_generated_parity_random 20 20 --runs 5)
+set(night_postgresql_faults_random 0 1)
+set(night_postgresql_power_cuts_random 0 1)
 set(night_power_cuts_random 30 1 --power-cuts 10)
 set(night_self_healing_2_random 60 1 --days 50)
 set(night_self_healing_3_random 60 1 --days 50)
@@ -93,6 +96,8 @@ foreach(nodes 2 3)
   mainstay_long_test(gate_fault_injection_${nodes} GATE LABELS hosts WEIGHT 2 SEEDS 10 1
     COMMAND ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/nightly/fault_injection.py -k "[${nodes}]" --seed {seed} --days 3)
 endforeach()
+mainstay_long_test(gate_postgresql_faults GATE LABELS hosts WEIGHT 2 SEEDS 0 1
+  COMMAND ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/nightly/postgresql_faults.py -k "[2a]" --seed {seed} --faults 12)
 
 # ctest starts the test with the highest cost first. The story measures failover times, so it runs alone.
 set_tests_properties(lab_story PROPERTIES RUN_SERIAL ON COST 1000)
@@ -105,7 +110,7 @@ set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY 
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
-  night_load_balancer night_quorum_votes night_virtual_machines
+  night_load_balancer night_postgresql_benchmark night_quorum_votes night_virtual_machines
   night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
   night_first_month_haproxy night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
 

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Power cuts of the native PostgreSQL agent's cluster on virtual machines, which lose their page cache as containers do not."""
+
+import random
+import time
+
+import pytest
+
+from harness import packages, postgresql_repairs as repairs
+from harness.postgresql_cluster import DEBS, PostgresqlCluster
+from harness.postgresql_faults import wait_until_healed
+from harness.postgresql_writers import PostgresqlWriters
+from harness.virtual_host import VirtualHost
+
+NODES = ("node1", "node2")
+TIMEOUT_S = 600  # The processors are emulated.
+# The job that runs, and the nodes that lose their power. The replica is the node with the job.
+CUTS = ((None, "primary"), (None, "primary"), (None, "replica"), (None, "both"), (None, "both"),
+        ("rewind", "replica"), ("rewind", "both"), ("copy", "replica"), ("copy", "both"), ("copy", "primary"))
+
+
+@pytest.fixture
+def lab(request, open_lab, debs):
+    """The agent's package requires libpq, so it is installed after PostgreSQL."""
+    with open_lab(request.node, NODES, debs[:1], VirtualHost) as lab:
+        for host in lab.hosts.values():
+            packages.install_before_boot(host, ["postgresql"])
+            host.install_debs(debs[1:])
+        yield lab
+
+
+def set_up(lab):
+    cluster = PostgresqlCluster(lab)
+    cluster.timeout, cluster.poll_interval = TIMEOUT_S, VirtualHost.poll_interval
+    cluster.boot()
+    cluster.create_databases()
+    cluster.on_each(lambda node: cluster.configure(node, "shared_buffers = 16MB"))
+    cluster.create_cluster("totem token=8000")
+    cluster.mainstay("resource op defaults update timeout=120s")
+    # The agent must make its own files durable, so this is the last sync.
+    cluster.on_each(lambda node: cluster.run(node, "sync"))
+    cluster.create_resource()
+    return cluster
+
+
+def cut_power(cluster, nodes, marker):
+    """Leaves a file that was not synced. No machine may notice the loss of the other."""
+    cluster.on_each(lambda node: cluster.run(node, f"echo written >{marker}"), nodes)
+    for node in nodes:
+        cluster.lab.hosts[node].suspend()
+    for node in nodes:
+        cluster.lab.bmcs.switch_off(node)
+
+
+def begin_job(cluster, job):
+    """Returns the nodes of each role."""
+    primary, replica = cluster.primary(), cluster.replicas()[0]
+    if job == "rewind":
+        primary, replica = replica, repairs.begin_rewind(cluster, primary)
+    elif job == "copy":
+        repairs.begin_copy(cluster, replica)
+    return {"primary": [primary], "replica": [replica], "both": [primary, replica]}
+
+
+@pytest.mark.hosts(debs=DEBS)
+def test_no_acknowledged_commit_is_lost(lab, admin, pytestconfig):
+    seed, count = pytestconfig.option.seed or 1, pytestconfig.option.power_cuts
+    dice = random.Random(seed)
+    cuts = [cut for _ in range(0, count, len(CUTS)) for cut in dice.sample(CUTS, len(CUTS))][:count]
+    cluster = set_up(lab)
+    unsynced_losses = 0
+    with cluster.diagnosed("no_acknowledged_commit_is_lost"), PostgresqlWriters(cluster, pause=0.03) as writers:
+        repairs.add_ballast(cluster, wait_until_healed(cluster, TIMEOUT_S))
+        for number, (job, victims) in enumerate(cuts, 1):
+            admin.chapter(f"seed {seed}, power cut {number}: {victims}" + (f", during a {job}" if job else ""))
+            writers.wait_for_writes(timeout=TIMEOUT_S)
+            roles, marker = begin_job(cluster, job), f"/root/unsynced-{number}"
+            time.sleep(dice.uniform(0, 2))
+            admin.say(f"the note of {roles['replica'][0]}: {cluster.note(roles['replica'][0])}")
+            cut_power(cluster, roles[victims], marker)
+            wait_until_healed(cluster, TIMEOUT_S)
+            writers.wait_for_writes(timeout=TIMEOUT_S)
+            admin.say(f"both nodes have all {writers.verify(timeout=TIMEOUT_S / 10)} acknowledged rows")
+            unsynced_losses += sum("written" not in cluster.run(node, f"grep -s . {marker}", check=False).out for node in roles[victims])
+    admin.claim(unsynced_losses > 0, f"a file without a sync was lost {unsynced_losses} times")
