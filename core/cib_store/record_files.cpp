@@ -2,6 +2,7 @@
 #include "core/cib_store/record_files.h"
 
 #include <array>
+#include <utility>
 
 #include "core/base/format.h"
 #include "core/base/number.h"
@@ -42,17 +43,21 @@ Result<std::string> read_record_file(Files& files, const std::string& path) {
 Status write_records(Files& files, const std::string& directory, std::string_view bytes) {
   std::string text = with_header(bytes);
   text.resize((text.size() / kAllocation + 1) * kAllocation, '\n');
-  const bool is_new = !files.exists(directory + kRecordFiles.back());
-  for (const char* name : kRecordFiles) {
-    Status written = files.overwrite(directory + name, text);
-    written = written ? files.sync(directory + name) : written;
-    // The first name must be durable before the second exists, or a later write would skip this.
-    written = written && is_new ? files.sync_directory(directory) : written;
-    if (!written) {
-      return written;
-    }
+  // While one file is overwritten, the other must be intact and durable, with its name. An earlier
+  // writer may have been interrupted at any step.
+  std::array paths{directory + kRecordFiles.front(), directory + kRecordFiles.back()};
+  bool has_intact = read_record_file(files, paths.back()).has_value();
+  if (!has_intact && read_record_file(files, paths.front())) {
+    std::swap(paths.front(), paths.back());
+    has_intact = true;
   }
-  return Done{};
+  Status written = has_intact ? files.sync(paths.back()) : Done{};
+  for (const std::string& path : paths) {
+    written = written ? files.sync_directory(directory) : written;
+    written = written ? files.overwrite(path, text) : written;
+    written = written ? files.sync(path) : written;
+  }
+  return written;
 }
 
 Result<std::string> read_records(Files& files, const std::string& directory) {

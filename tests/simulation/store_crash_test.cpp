@@ -7,6 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/base/log_outlet.h"
+#include "core/cib_store/record_files.h"
 #include "core/node/stored_cib.h"
 #include "tests/simulation/world/disk.h"
 
@@ -220,6 +221,95 @@ TEST_F(StoreCrash, ADamagedFileIsReplacedByItsCopyDespiteAPowerCut) {
   store_up_to(4);
   disk_.install(kStore + "/cib.xml", "<cib");
   EXPECT_EQ(outcomes_of(disk_, steps_of_start()).during, Epochs{4});
+}
+
+class RecordFiles : public StoreCrash {
+ protected:
+  using Values = std::set<std::string>;
+
+  static std::string load(Disk& disk) {
+    return cib_store::read_records(disk, kStore).value_or("damaged");
+  }
+  static Steps steps_of_write(Disk& disk, const std::string& bytes) {
+    return disk.record([&] { EXPECT_TRUE(cib_store::write_records(disk, kStore, bytes)); });
+  }
+  static Values after_power_cut(const Disk& disk) {
+    Values values;
+    for_each_power_cut(disk, [&](Disk& rebooted) { values.insert(load(rebooted)); });
+    return values;
+  }
+  /// Cuts the power at each step of a write. The last step must make it durable.
+  static Values during_write(Disk disk, const std::string& bytes) {
+    Values values;
+    for (const Disk::Step& step : steps_of_write(disk, bytes)) {
+      disk.apply(step);
+      values.merge(after_power_cut(disk));
+    }
+    EXPECT_EQ(after_power_cut(disk), Values{bytes});
+    return values;
+  }
+};
+
+TEST_F(RecordFiles, AreEmptyUntilTheFirstWrite) {
+  EXPECT_EQ(load(disk_), "");
+  EXPECT_TRUE(during_write(disk_, "one").contains("one"));
+}
+
+TEST_F(RecordFiles, AWriteLeavesTheOldOrTheNewBytes) {
+  ASSERT_TRUE(cib_store::write_records(disk_, kStore, "one"));
+  EXPECT_EQ(during_write(disk_, "two"), (Values{"one", "two"}));
+}
+
+TEST_F(RecordFiles, AWriteNeverRisksTheOnlyIntactFile) {
+  ASSERT_TRUE(cib_store::write_records(disk_, kStore, "one"));
+  for (const char* name : {"/records", "/records.copy"}) {
+    Disk disk(disk_);
+    std::string text = *disk.read(kStore + name, 1UL << 20U);
+    text[text.find("one")] = 'x';
+    disk.install(kStore + name, text);
+    EXPECT_EQ(load(disk), "one") << name;
+    EXPECT_EQ(during_write(disk, "two"), (Values{"one", "two"})) << name;
+  }
+}
+
+TEST_F(RecordFiles, AWriteAfterAKilledWriterLosesNothing) {
+  ASSERT_TRUE(cib_store::write_records(disk_, kStore, "one"));
+  for (const Disk::Step& step : steps_of_write(disk_, "two")) {
+    disk_.apply(step);
+    EXPECT_FALSE(during_write(disk_, "three").contains("damaged"));
+  }
+}
+
+TEST_F(RecordFiles, AWriteWithAFailedCallIsAcknowledgedOnlyIfItIsDurable) {
+  ASSERT_TRUE(cib_store::write_records(disk_, kStore, "one"));
+  for (int failing = 0, calls = 0; failing <= calls; ++failing) {
+    SCOPED_TRACE(failing);
+    calls = 0;
+    Disk disk(disk_);
+    disk.write_error = [&] { return calls++ == failing ? ENOSPC : 0; };
+    const bool is_acknowledged = cib_store::write_records(disk, kStore, "two").has_value();
+    Values values = after_power_cut(disk);
+    values.erase("two");
+    EXPECT_TRUE(values.empty() || (!is_acknowledged && values == Values{"one"}));
+  }
+}
+
+/// A full disk then has room for the next write.
+TEST_F(RecordFiles, KeepTheirSizeWhenARecordGrows) {
+  ASSERT_TRUE(cib_store::write_records(disk_, kStore, "one"));
+  const std::size_t size = disk_.synced_content(kStore + "/records").size();
+  ASSERT_TRUE(cib_store::write_records(disk_, kStore, std::string(8192, 'x')));
+  EXPECT_EQ(disk_.synced_content(kStore + "/records").size(), size);
+}
+
+TEST_F(RecordFiles, TwoDamagedFilesDoNotPreventTheStart) {
+  store_up_to(1);
+  disk_.install(kStore + "/records", "mainstay-records 1 3 0\none");
+  disk_.install(kStore + "/records.copy", "");
+  EXPECT_EQ(load(disk_), "damaged");
+  const Result<node::StoredCib> stored = node::open_store(disk_, kStore, true);
+  ASSERT_TRUE(stored);
+  EXPECT_EQ(stored->records, "");
 }
 
 }  // namespace
