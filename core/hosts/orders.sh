@@ -331,6 +331,8 @@ case $verb in
     ;;
   keep-cib-aside) # the store gives such files numbers that grow
     rm -f /var/lib/mainstay/cib/cib-last.xml
+    # The restored resources may have other data than those that wrote these records.
+    remove_durably /var/lib/mainstay/cib/records /var/lib/mainstay/cib/records.copy || exit
     [ ! -e /var/lib/mainstay/cib/cib.xml ] || ln -f /var/lib/mainstay/cib/cib.xml "/var/lib/mainstay/cib/cib-aside-$(date +%s).xml"
     ;;
   status)

@@ -99,6 +99,9 @@ void RecordKeeper::apply(std::uint32_t from, const RecordMessage& message) {
   follow_membership();
   const Result<records::Version> version = ledger_.apply(from, message.message);
   const auto* write = std::get_if<records::Write>(&message.message.body);
+  if (write != nullptr && node_.is_dc()) {
+    configured_.is_pruned = false;  // The write may have overtaken the erasure of its record.
+  }
   if (from != node_.self().id || write == nullptr || message.request == 0) {
     return;
   }
