@@ -29,6 +29,10 @@ constexpr auto kPublicWords = std::to_array<std::string_view>(
     {"db", "fsid", "gid", "id", "ip", "iqn", "lun", "pid", "sid", "uid", "vip"});
 constexpr auto kSuspectParts =
     std::to_array<std::string_view>({"auth", "cred", "key", "pass", "pin", "psk", "pw", "salt"});
+/// These make a number of any length a quantity. Another long number may be a PIN.
+constexpr auto kQuantityParts = std::to_array<std::string_view>(
+    {"backlog", "buffer", "bytes", "cache", "clients", "connections", "files", "max", "memory",
+     "threads", "workers"});
 
 bool has_only(std::string_view text, std::string_view characters) {
   return text.find_first_not_of(characters) == std::string_view::npos;
@@ -47,6 +51,12 @@ bool names_public_value(std::string_view name) {
                            return word.ends_with(ending);
                          });
   return is_public && !(is_suspect(name) && (word == "id" || word == "list" || word == "map"));
+}
+
+bool is_quantity(std::string_view name, std::string_view value) {
+  return has_only(value, "0123456789") && std::ranges::any_of(kQuantityParts, [&](auto part) {
+           return name.find(part) != std::string_view::npos;
+         });
 }
 
 bool is_path(std::string_view value) {
@@ -85,8 +95,9 @@ bool is_harmless(std::string_view name, std::string_view value) {
     return value.find(" -") == std::string_view::npos &&
            !(is_url && value.find('?') != std::string_view::npos);
   }
-  return !is_suspect(lower_name) && (is_plain_value(lower_value) ||
-                                     (lower_name == "options" && is_list_of_options(lower_value)));
+  return !is_suspect(lower_name) &&
+         (is_plain_value(lower_value) || is_quantity(lower_name, value) ||
+          (lower_name == "options" && is_list_of_options(lower_value)));
 }
 
 }  // namespace mainstay

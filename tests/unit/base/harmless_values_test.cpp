@@ -18,7 +18,8 @@ TEST(HarmlessValues, OrdinaryParametersAreShown) {
        {"ip=192.0.2.1", "cidr_netmask=24", "nic=eth0", "device=/dev/drbd0", "fstype=ext4",
         "options=rw,noatime,vers=4.1", "username=fencer", "lanplus=1", "pcmk_host_list=node1 node2",
         "pcmk_delay_base=5s", "rep_mode=sync", "configfile=/etc/apache2/apache2.conf",
-        "drbd_resource=web", "unheard_of=true", "unheard_of=/srv/data"}) {
+        "drbd_resource=web", "unheard_of=true", "unheard_of=/srv/data", "maxconn=10000",
+        "connections=10000"}) {
     EXPECT_TRUE(is_shown(setting)) << setting;
   }
 }
@@ -28,7 +29,8 @@ TEST(HarmlessValues, EverythingElseIsMasked) {
        {"erlang_cookie=ABCDEF", "hexadecimal_kg=0102", "unheard_of=s3cr3t", "unheard_of=123456",
         "pin=1234", "key=true", "options=-e DB_PASSWORD=x", "options=user=a,pass=b",
         "cmdline_options=-ps3cr3t", "binary=mysql -ps3cr3t", "url=https://user:s3cr3t@host/",
-        "url=https://host/?sig=s3cr3t", "access_key_id=AKIA"}) {
+        "url=https://host/?sig=s3cr3t", "access_key_id=AKIA", "cache_pin=123456",
+        "cache_cookie=s3cr3t"}) {
     EXPECT_FALSE(is_shown(setting)) << setting;
   }
 }
