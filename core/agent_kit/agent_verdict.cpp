@@ -144,7 +144,7 @@ conformance::Answer ask_plugin(const model::AgentName& agent, const conformance:
   return (own ? *own : *started).run({fresh ? with_surroundings(step) : step}).front();
 }
 
-/// None if the agent found no problem, or was not run.
+/// None if the agent found no problem, or was not run. Mere warnings have the exit code 0.
 Result<std::optional<Complaint>> problem_of(const Invocation& invocation, const cib::Document& cib,
                                             const std::string& id, bool fresh, bool scripts,
                                             TestHost* started = nullptr) {
@@ -161,6 +161,9 @@ Result<std::optional<Complaint>> problem_of(const Invocation& invocation, const 
   }
   if (answer->timed_out || !answer->fault.empty()) {
     return fail(Errc::unavailable, answer->timed_out ? "the agent timed out" : answer->fault);
+  }
+  if (answer->exit_code == model::kOcfOk && !answer->warnings.empty() && !fences) {
+    return std::optional(Complaint{model::kOcfOk, join(answer->warnings, "\n  ")});
   }
   if (answer->exit_code == model::kOcfOk || answer->exit_code == model::kOcfErrUnimplemented) {
     return std::optional<Complaint>();
@@ -274,12 +277,13 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action,
-                                     AgentOutput output, const Options& meta) {
+                                     AgentOutput output, const Options& meta, Duration least) {
   auto command_args = validation_step(cib, id, action);
   if (!command_args) {
     return fail(Errc::not_found, "unable to find a primitive resource: " + id);
   }
   auto& [agent, step] = *command_args;
+  step.timeout = std::max(step.timeout, least);
   for (const auto& [name, value] : meta) {
     step.meta[name] = value;
   }
@@ -338,8 +342,8 @@ Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Documen
     return Strings{};
   }
   const std::string args = ":\n  " + (*problem)->text;
-  const bool counts =
-      invocation.has("agent-validation") || (*problem)->exit_code == model::kOcfErrConfigured;
+  const bool counts = scripts ? (*problem)->exit_code != model::kOcfOk
+                              : (*problem)->exit_code == model::kOcfErrConfigured;
   if (counts && !invocation.force) {
     const auto before = problem_of(invocation, cib, id, false, scripts);
     if (!before || !*before || (*before)->exit_code != (*problem)->exit_code) {

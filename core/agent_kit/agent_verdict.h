@@ -25,7 +25,7 @@ std::unique_ptr<TestHost> start_validation_host(const Invocation& invocation,
 /// agent reports as wrong is refused, because the resource would be banned from all nodes. With
 /// --agent-validation every objection counts, and scripts also run, although many object to things
 /// that only do not exist yet. --force turns all of them into warnings, as does an error that
-/// existed before the change.
+/// existed before the change. The warnings that a plugin logs are also returned.
 Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
                                 const cib::Change& edits, const std::string& id,
                                 TestHost* started = nullptr);
@@ -47,11 +47,12 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 enum class AgentOutput : std::uint8_t { errors, all, trace };
 
 /// Runs an action of a resource on this host, in a turn of the daemon's queue for that resource.
-/// The cluster does not record the result. `meta` adds meta attributes.
+/// The cluster does not record the result. `meta` adds meta attributes, and the timeout is at least
+/// `least`.
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action,
                                      AgentOutput output = AgentOutput::errors,
-                                     const Options& meta = {});
+                                     const Options& meta = {}, Duration least = {});
 
 /// Runs a fence device's "monitor", "list" or "status" on this host. The latter two succeed if the
 /// device can fence `target`. `meta` adds values of core/agent/fence_meta.h.

@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/base/words.h"
 
 namespace mainstay::cli {
 namespace {
@@ -33,6 +34,9 @@ std::string parameter_text(const agent::ParameterInfo& parameter) {
   if (parameter.unique) {
     head += " (unique)";
   }
+  if (parameter.secret) {
+    head += " (secret)";
+  }
   if (parameter.deprecated) {
     head += parameter.replaced_with.empty() ? " (deprecated)"
                                             : " (deprecated by " + parameter.replaced_with + ")";
@@ -41,7 +45,24 @@ std::string parameter_text(const agent::ParameterInfo& parameter) {
     head += " (default: " + *parameter.default_value + ")";
   }
   const std::string& about = parameter.longdesc.empty() ? parameter.shortdesc : parameter.longdesc;
-  return head + ":\n" + folded(about, 6);
+  const std::string values =
+      parameter.options.empty() ? "" : "Allowed values: " + join(parameter.options, ", ");
+  return head + ":\n" + folded(about, 6) + folded(values, 6);
+}
+
+std::string commands_text(const agent::AgentInfo& info) {
+  std::string text;
+  for (const agent::ActionInfo& action : info.actions) {
+    if (action.description.empty()) {
+      continue;
+    }
+    text += "  " + action.name;
+    for (const std::string& argument : action.arguments) {
+      text += formatted(" [{}=VALUE]", argument);
+    }
+    text += (action.destructive ? " --yes:\n" : ":\n") + folded(action.description, 6);
+  }
+  return text.empty() ? text : "\nCommands (mainstay resource action ID COMMAND):\n" + text;
 }
 
 }  // namespace
@@ -60,7 +81,8 @@ std::string description_text(const agent::AgentInfo& info, const std::string& na
   }
   text += "\nDefault operations:\n";
   for (const agent::ActionInfo& action : info.actions) {
-    if (action.name == "meta-data" || action.name == "validate-all") {
+    if (action.name == "meta-data" || action.name == "validate-all" ||
+        !action.description.empty()) {
       continue;
     }
     text += "  " + action.name + ":\n    interval=" +
@@ -75,7 +97,7 @@ std::string description_text(const agent::AgentInfo& info, const std::string& na
       text += formatted("    OCF_CHECK_LEVEL={}\n", *action.depth);
     }
   }
-  return text;
+  return text + commands_text(info);
 }
 
 std::string description_json(const agent::AgentInfo& info, const std::string& name) {
@@ -93,12 +115,18 @@ std::string description_json(const agent::AgentInfo& info, const std::string& na
                                   {"values", parameter.options},
                                   {"required", parameter.required},
                                   {"unique", parameter.unique},
-                                  {"deprecated", parameter.deprecated}});
+                                  {"deprecated", parameter.deprecated},
+                                  {"secret", parameter.secret}});
   }
   for (const agent::ActionInfo& action : info.actions) {
     json["actions"].push_back({{"name", action.name},
                                {"timeout_ms", action.timeout.value_or(Duration{0}).count()},
                                {"interval_ms", action.interval.value_or(Duration{0}).count()}});
+    if (!action.description.empty()) {
+      json["actions"].back().update({{"help", action.description},
+                                     {"arguments", action.arguments},
+                                     {"destructive", action.destructive}});
+    }
   }
   return to_document(json);
 }

@@ -194,6 +194,10 @@ class TestHost::Reactor {
       } else {
         attributes_.erase(attribute->update.name);
       }
+    } else if (const auto* report = std::get_if<executor::ReportFrame>(&frame)) {
+      if (report->kind == model::AgentReport::Kind::output && running_.contains(report->id)) {
+        running_.at(report->id)->warnings = report->lines;
+      }
     } else if (const auto* ended = std::get_if<executor::EndedFrame>(&frame)) {
       const auto found = running_.find(ended->id);
       if (found == running_.end()) {

@@ -16,6 +16,7 @@ struct Answer {
   std::string fault = {};   ///< not empty: there is no exit code; says what happened instead
   bool timed_out = false;   ///< likewise
   Duration took{0};
+  std::vector<std::string> warnings = {};  ///< of a failed action, or of a validation
 };
 
 enum class Outcome { held, failed, left_out };

@@ -24,8 +24,10 @@ std::string seconds_text(Duration duration) {
                                       : formatted("{}ms", duration.count());
 }
 
-bool is_configurable(const std::string& action) {
-  return action != "meta-data" && action != "validate-all" && action != "status";
+/// The cluster never runs a command, which is an action with a description.
+bool is_configurable(const agent::ActionInfo& action) {
+  return action.description.empty() &&
+         !cib::is_one_of(action.name, {"meta-data", "validate-all", "status"});
 }
 
 /// An operation as the agent advises it.
@@ -68,7 +70,7 @@ std::vector<OperationArguments> default_operations(const CreateArguments& argume
     // A fence device starts and stops with the default timeouts.
     const bool is_of_device = metadata->standard == "stonith" && !monitor && !action.timeout &&
                               cib::is_one_of(action.name, {"start", "stop"});
-    if (!is_configurable(action.name) || is_of_device || given.contains(action.name) ||
+    if (!is_configurable(action) || is_of_device || given.contains(action.name) ||
         (arguments.no_default_ops && !monitor)) {
       continue;
     }

@@ -98,6 +98,7 @@ std::string managed_object(const Definition& resource) {
                                                           {"nginx", "configfile"},
                                                           {"pgsql", "pgdata"},
                                                           {"pgsqlms", "pgdata"},
+                                                          {"postgresql", "pgdata"},
                                                           {"redis", "config"},
                                                           {"symlink", "link"}});
   if (const std::string unit = unit_of(resource); !unit.empty()) {

@@ -73,14 +73,15 @@ int custom_action(const Invocation& invocation) {
                                             "only root can run an agent's action. Run the command "
                                             "as root, or start mainstay-operations.socket")));
   }
-  return print_outcome(run_agent_command(invocation, *at, command));
+  return print_outcome(run_agent_command(invocation, *at, command, *declared));
 }
 
 int run_sent_command(const Invocation& invocation) {
   const auto command = decode_agent_command(join(invocation.args, " "));
   const auto at = command ? running_cib(invocation) : command.error();
   const auto declared = at ? check_agent_command(invocation, *at, *command) : at.error();
-  return print_outcome(declared ? run_agent_command(invocation, *at, *command) : declared.error());
+  return print_outcome(declared ? run_agent_command(invocation, *at, *command, *declared)
+                                : declared.error());
 }
 
 std::string record_text(const model::RecordView& view) {
@@ -104,7 +105,10 @@ int resource_record(const Invocation& invocation) {
   }
   const ipc::RecordSource source{invocation.socket, ipc::RecordSource::of_environment().cib_file};
   if (args.size() == 1) {
-    const auto view = ipc::read_record(source, args[0], kPatience);
+    auto view = ipc::read_record(source, args[0], kPatience);
+    if (view && view->version.empty()) {
+      view = fail(Errc::permission_denied, "only root on a cluster node may read a record");
+    }
     print(view ? record_text(*view) : "");
     return view ? kDone : print_error(view.error());
   }
@@ -173,12 +177,12 @@ constexpr auto kDebugCommands = command_table({
      .run = debug<kDebugDemote>,
      .options = kDebugOptions},
     {.names = "action",
-     .text =
-         "Run a command or another custom action of a resource's agent\n"
-         "'mainstay resource describe' lists the commands of an agent. The action receives the "
-         "resource's parameters. Its timeout is that of the resource's operation of the same "
-         "name, but at least 20 seconds. The audit log records the action, but the cluster does "
-         "not record its result.",
+     .text = "Run a command or another custom action of a resource's agent\n"
+             "'mainstay resource describe' lists the commands of an agent. The action receives the "
+             "resource's parameters. Its timeout is that of the resource's operation of the same "
+             "name, but at least 20 seconds, and at least the timeout that a command declares. The "
+             "audit log records the action, but the cluster does "
+             "not record its result.",
      .args = "ID ACTION [NAME=VALUE]…",
      .example = "mainstay resource action db reinit --node node2 --yes",
      .run = remote(custom_action),

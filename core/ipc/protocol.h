@@ -50,7 +50,7 @@ struct QueryCounters {};
 struct QueryRole {
   std::string resource;
 };
-/// For the agent of a resource, as root. The reply has a RecordView.
+/// For the agent of a resource. Users other than root receive only the obstacle and the limitation.
 struct QueryRecord {
   std::string resource;
 };

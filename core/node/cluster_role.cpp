@@ -473,12 +473,13 @@ ipc::Reply ClusterRole::role_reply(const std::string& resource, const Peer& peer
 }
 
 ipc::Reply ClusterRole::record_reply(const std::string& resource, const Peer& peer) {
-  if (!peer.user.privileged) {
-    return {.error =
-                fail(Errc::permission_denied, "only root on a cluster node may read a record")};
-  }
   if (!controller_) {
     return {.error = fail(Errc::unavailable, "mainstayd on this node is waiting for corosync")};
+  }
+  if (!peer.user.privileged) {  // An agent validates a new resource as the user who creates it.
+    model::RecordView view = controller_->record_view(resource);
+    return {.record = model::RecordView{.obstacle = std::move(view.obstacle),
+                                        .limitation = std::move(view.limitation)}};
   }
   node_.handle(controller::RecordRead{resource});
   return {.record = controller_->record_view(resource)};

@@ -32,15 +32,17 @@ agent::ActionInfo declared_action(const Invocation& invocation, const Snapshot& 
   return {};
 }
 
-Result<HostOutcome> run_on_other_node(const Invocation& invocation, AgentCommand command) {
+Result<HostOutcome> run_on_other_node(const Invocation& invocation, AgentCommand command,
+                                      Duration timeout) {
   const Result<Way> way = way_of(invocation);
   if (!way) {
     return way.error();
   }
   const std::string node = std::exchange(command.node, "");
-  const RemoteOutcome outcome =
-      do_everywhere({node}, NodeCommand{"agent-command", {encode(command)}},
-                    {.timeout = std::chrono::minutes(5)}, *way)[0];
+  const RemoteOutcome outcome = do_everywhere(
+      {node}, NodeCommand{"agent-command", {encode(command)}},
+      {.timeout = std::chrono::ceil<std::chrono::seconds>(timeout) + std::chrono::minutes(5)},
+      *way)[0];
   if (outcome.error && outcome.output.empty()) {
     return *outcome.error;
   }
@@ -96,10 +98,14 @@ Result<agent::ActionInfo> check_agent_command(const Invocation& invocation, cons
 }
 
 Result<HostOutcome> run_agent_command(const Invocation& invocation, const Snapshot& at,
-                                      const AgentCommand& command) {
+                                      const AgentCommand& command,
+                                      const agent::ActionInfo& declared) {
+  // A command has no default operation that could carry its timeout.
+  const Duration timeout =
+      declared.description.empty() ? Duration{0} : declared.timeout.value_or(Duration{0});
   const std::string self = cluster_of(at).self.name;
   if (!command.node.empty() && command.node != self) {
-    return run_on_other_node(invocation, command);
+    return run_on_other_node(invocation, command, timeout);
   }
   Options meta{{"on_node", self}};
   for (const auto& [name, value] : command.arguments) {
@@ -107,7 +113,7 @@ Result<HostOutcome> run_agent_command(const Invocation& invocation, const Snapsh
   }
   const auto answer =
       act_here(invocation, at.cib, command.resource, command.action,
-               invocation.has("full") ? AgentOutput::trace : AgentOutput::all, meta);
+               invocation.has("full") ? AgentOutput::trace : AgentOutput::all, meta, timeout);
   if (!answer) {
     return answer.error();
   }

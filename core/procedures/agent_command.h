@@ -30,6 +30,7 @@ Result<agent::ActionInfo> check_agent_command(const Invocation& invocation, cons
 
 /// The output has one line with the agent's result. Errors: the action could not run, or timed out.
 Result<HostOutcome> run_agent_command(const Invocation& invocation, const Snapshot& at,
-                                      const AgentCommand& command);
+                                      const AgentCommand& command,
+                                      const agent::ActionInfo& declared = {});
 
 }  // namespace mainstay::cli

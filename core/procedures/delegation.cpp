@@ -48,7 +48,7 @@ Result<HostOutcome> perform_agent_command(const Invocation& invocation, const Sn
     return fail(Errc::permission_denied,
                 "the agent does not declare this action as a command. Run it on a node, as root");
   }
-  return declared ? run_agent_command(invocation, at, *command) : declared.error();
+  return declared ? run_agent_command(invocation, at, *command, *declared) : declared.error();
 }
 
 Result<HostOutcome> perform_request(const Invocation& invocation, const std::string& request) {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-foreach(name confined fencing launching old_header partial reporting watching)
+foreach(name confined fencing launching old_header partial recording reporting watching)
   add_library(test_plugin_${name} MODULE ${name}.cpp)
   target_link_libraries(test_plugin_${name} PRIVATE mainstay_agent_header)
   set_target_properties(test_plugin_${name} PROPERTIES PREFIX "" OUTPUT_NAME ${name} CXX_VISIBILITY_PRESET hidden

@@ -158,6 +158,10 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionL
   if (is_over(call, result)) {
     forget(call.resource);
   }
+  if (call.action == "validate-all" && result.code == agent::OcfExitCode::success &&
+      !call.meta.contains(agent::kNodeCheck)) {
+    link.report(model::AgentReport::Kind::output, output.last_lines());  // The command prints them.
+  }
   executor::EndedFrame answer = ended(id, std::move(result), output, link);
   answer.watched = watched;
   if (call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {

@@ -6,6 +6,8 @@
 //
 // so that its arguments are PLUGIN, the path of that file and the action.
 // For a background job, PLUGIN is the absolute path of the plugin.
+#include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <chrono>
@@ -20,6 +22,7 @@
 #include "core/base/files.h"
 #include "core/base/format.h"
 #include "core/base/process.h"
+#include "core/base/unique_fd.h"
 #include "core/executor/host/action_log.h"
 #include "core/executor/host/cluster_records.h"
 #include "core/executor/host/crash_report.h"
@@ -117,9 +120,21 @@ int usage(const std::string& file, const agent::AgentInfo& info) {
   return 0;
 }
 
+/// Without a journal, a job has the output of the command that started it. The reader of a pipe
+/// would wait for the end of the job, or kill it by exiting.
+void leave_pipe() {
+  struct stat output {};
+  if (::fstat(STDERR_FILENO, &output) == 0 && S_ISFIFO(output.st_mode)) {
+    const UniqueFd nothing(::open("/dev/null", O_WRONLY | O_CLOEXEC));
+    ::dup2(nothing.get(), STDOUT_FILENO);
+    ::dup2(nothing.get(), STDERR_FILENO);
+  }
+}
+
 /// mainstay_agent_job.h reads the two files. Only a job can use the record: another cluster manager
 /// has none.
 int run_job(const agent::abi::Plugin& plugin, agent::AgentCall call, const std::string& files) {
+  leave_pipe();
   agent::PluginInstance instance(plugin);
   call.timeout = std::chrono::years(1);
   call.deadline = std::chrono::steady_clock::now() + call.timeout;
