@@ -14,7 +14,7 @@ add_executable(simulation_generated
   world/administrator.cpp world/agent_host.cpp world/cib_command.cpp world/cluster_command.cpp world/corosync.cpp
   world/corosync_helper.cpp world/cpg_client.cpp world/daemon.cpp world/disk.cpp world/faults.cpp world/fence_agent.cpp
   world/helper.cpp world/links.cpp world/node.cpp world/process_group.cpp world/process_loop.cpp world/programs.cpp
-  world/resource_agent.cpp world/votequorum.cpp world/watchdog_device.cpp world/world.cpp)
+  world/record_writer.cpp world/resource_agent.cpp world/votequorum.cpp world/watchdog_device.cpp world/world.cpp)
 target_link_libraries(simulation_generated PRIVATE
   mainstay_scenarios mainstay_crm_tools mainstay_controller mainstay_executor mainstay_remote PkgConfig::pugixml)
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

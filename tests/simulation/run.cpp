@@ -47,15 +47,18 @@ class Run {
     }
     world_.oracle.clear_journals();
     world_.counters.clear();
+    world_.records.start();
     for (const Step& step : world_.scenario.steps) {
       run_step(step);
     }
     end_steps();
     await_end_of_faults();
+    world_.records.stop();
     world_.trace("all faults have ended");
     recover_unattended();
     world_.trace("the administrator repairs the rest");
     recover_with_repairs();
+    world_.records.check_last_write();
     return {world_.oracle.violation(), world_.oracle.coverage()};
   }
 

@@ -36,6 +36,7 @@ class Generator {
     maybe(25, "slow-rings");
     maybe(scenario_.setting("quorum") == "device" ? 40 : 0, "device-time", {"1000", "3000"});
     maybe(15, "self-healing");
+    maybe(30, "records");
     return std::move(scenario_);
   }
 

@@ -21,8 +21,9 @@ constexpr std::string_view kSettings =
     "colocation compact dampen deletable device-time dynamic-list early-attributes "
     "failure-timeout fence-delay fence-reaction fencing group guest host-name monitor-tolerance "
     "no-quorum-policy node1-votes nodes old-from old-level on-fail pairs plan-time prefer "
-    "priority-fencing-delay promotable quorum random-fence-delay reconnect reloadable remotes "
-    "rule self-healing services silent-monitors silent-starts slow-rings start-delay stickiness "
+    "priority-fencing-delay promotable quorum random-fence-delay reconnect records reloadable "
+    "remotes rule self-healing services silent-monitors silent-starts slow-rings start-delay "
+    "stickiness "
     "stonith-action "
     "timeout "
     "unconfigured unfenceable-remotes unkillable waive watched";

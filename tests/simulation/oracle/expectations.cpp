@@ -196,6 +196,14 @@ Finding check_attribute(const Query& query) {
   return {matches_pattern(query.text(2), join(found, " ")), join(found, " ")};
 }
 
+Finding check_record(const Query& query) {
+  const model::RecordView view = query.node.controller()->record_view(query.args[0]);
+  const std::string found =
+      formatted("{} {}{}", view.value.empty() ? "-" : view.value,
+                view.is_durable ? "durable" : "!durable", view.obstacle.empty() ? "" : " obstacle");
+  return {found == query.text(1), found};
+}
+
 struct ExpectationKind {
   Finding (*check)(const Query&);
   std::size_t min_args = 0;
@@ -216,6 +224,7 @@ const std::map<std::string, ExpectationKind>& expectation_kinds() {
       {"shown", {[](const Query& query) { return check_text(query, true); }, 1, true}},
       {"hidden", {[](const Query& query) { return check_text(query, false); }, 1, true}},
       {"history", {check_history, 2, true}},
+      {"record", {check_record, 3, true}},
       {"attribute", {check_attribute, 2, true}},
   };
   return kinds;

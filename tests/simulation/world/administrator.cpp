@@ -131,6 +131,10 @@ void Administrator::remember_undo(NodeId node, const Args& args) {
 }
 
 void Administrator::execute(Node& node, const Args& args, const std::function<void()>& on_success) {
+  if (args[0] == "record") {  // It is no cause for any action.
+    send_request(node, args, on_success);
+    return;
+  }
   world_.oracle.on_command(node, args);
   if (args[0] == "downgrade") {
     node.level = controller::level_of(controller::Feature::fencing);
@@ -191,6 +195,8 @@ void Administrator::send_request(Node& node, const Args& args,
   const std::string named = words.size() > 3 ? words[3] : "";
   if (words[0] == "wait") {
     send(ipc::AwaitIdle{});
+  } else if (words[0] == "record") {
+    world_.records.run(node, words, options, handler);
   } else if (options.contains("agent")) {
     daemon.after(Duration{0}, [&daemon, update = attribute_update(words, options)] {
       daemon.handle(controller::AttributeSet{update});

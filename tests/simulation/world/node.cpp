@@ -57,7 +57,7 @@ bool Node::is_store_damaged() const {
 void Node::overwrite_store(std::string_view text) {
   const auto faults = std::exchange(faults_, {});
   for (const std::string& file : disk.list(kStoreDirectory).value_or({})) {
-    if (file.ends_with(".xml")) {
+    if (file.ends_with(".xml") || file.starts_with("records")) {
       text.empty() ? disk.remove(store_path(file)) : disk.install(store_path(file), text);
     }
   }

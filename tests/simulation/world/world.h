@@ -21,6 +21,7 @@
 #include "tests/simulation/world/event_loop.h"
 #include "tests/simulation/world/links.h"
 #include "tests/simulation/world/node.h"
+#include "tests/simulation/world/record_writer.h"
 
 namespace mainstay::simulation {
 
@@ -75,6 +76,7 @@ struct World {
   Links links{*this};
   Corosync corosync;
   Administrator administrator;
+  RecordWriter records{*this};
   Plans plans{loop, options.input_directory};
   ActionLog actions{loop};
   Causes causes{*this};

@@ -30,6 +30,8 @@ TEST(CHeader, ParameterHasTheSameLayout) {
   SAME_FIELD(required);
   SAME_FIELD(unique);
   SAME_FIELD(reloadable);
+  SAME_FIELD(values);
+  SAME_FIELD(secret);
 }
 
 TEST(CHeader, ActionHasTheSameLayout) {
@@ -41,6 +43,9 @@ TEST(CHeader, ActionHasTheSameLayout) {
   SAME_FIELD(interval_ms);
   SAME_FIELD(depth);
   SAME_FIELD(role);
+  SAME_FIELD(description);
+  SAME_FIELD(arguments);
+  SAME_FIELD(destructive);
 }
 
 TEST(CHeader, TranslationHasTheSameLayout) {
@@ -87,6 +92,38 @@ TEST(CHeader, ActionInputHasTheSameLayout) {
   SAME_FIELD(is_cancelled);
   SAME_FIELD(script);
   SAME_FIELD(set_detail);
+  SAME_FIELD(read_record);
+  SAME_FIELD(write_record);
+  SAME_FIELD(share);
+  SAME_FIELD(ocf_program);
+  SAME_FIELD(plugin_file);
+}
+
+TEST(CHeader, NodeHasTheSameLayout) {
+  using C = mainstay_node;
+  using Cxx = abi::Node;
+  EXPECT_EQ(sizeof(C), sizeof(Cxx));
+  SAME_FIELD(name);
+  SAME_FIELD(address);
+  SAME_FIELD(shared);
+  SAME_FIELD(state);
+}
+
+TEST(CHeader, RecordViewHasTheSameLayout) {
+  using C = mainstay_record_view;
+  using Cxx = abi::RecordView;
+  EXPECT_EQ(sizeof(C), sizeof(Cxx));
+  SAME_FIELD(size);
+  SAME_FIELD(is_durable);
+  SAME_FIELD(is_managed);
+  SAME_FIELD(is_idle);
+  SAME_FIELD(value);
+  SAME_FIELD(version);
+  SAME_FIELD(obstacle);
+  SAME_FIELD(limitation);
+  SAME_FIELD(nodes);
+  SAME_FIELD(node_count);
+  SAME_FIELD(node_size);
 }
 
 TEST(CHeader, ActionOutputHasTheSameLayout) {
@@ -170,6 +207,12 @@ TEST(CHeader, ConstantsHaveTheSameValues) {
   static_assert(MAINSTAY_TYPE_INTEGER == static_cast<int>(ParameterType::integer));
   static_assert(MAINSTAY_TYPE_BOOLEAN == static_cast<int>(ParameterType::boolean));
   static_assert(MAINSTAY_TYPE_TIME == static_cast<int>(ParameterType::time));
+  static_assert(MAINSTAY_NODE_OFFLINE == static_cast<int>(NodeState::offline));
+  static_assert(MAINSTAY_NODE_ONLINE == static_cast<int>(NodeState::online));
+  static_assert(MAINSTAY_NODE_UNATTENDED == static_cast<int>(NodeState::unattended));
+  static_assert(MAINSTAY_WRITE_DURABLE == static_cast<int>(WriteOutcome::durable));
+  static_assert(MAINSTAY_WRITE_CONFLICT == static_cast<int>(WriteOutcome::conflict));
+  static_assert(MAINSTAY_WRITE_PENDING == static_cast<int>(WriteOutcome::pending));
   static_assert(MAINSTAY_LOG_ERROR == static_cast<int>(LogSeverity::error));
   static_assert(MAINSTAY_LOG_WARNING == static_cast<int>(LogSeverity::warning));
   static_assert(MAINSTAY_LOG_NOTICE == static_cast<int>(LogSeverity::notice));

@@ -14,7 +14,9 @@
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/read_file.h"
+#include "core/cib_store/record_files.h"
 #include "core/controller/replica/replica.h"
+#include "core/controller/wire/codec.h"
 #include "core/controller/wire/link_protocol.h"
 #include "core/controller/wire/packed_messages.h"
 #include "core/executor/host/action_record.h"
@@ -152,6 +154,14 @@ cib::Change full_change() {
   return {{cib::Edit::Kind::set_attributes, "/cib", "<a/>", {{"k", "v"}}, "before"}};
 }
 
+records::Copy full_copy() {
+  return {{{"db", {"\xff", {1, 2}, 3, 4}}}, {5, 6}, 7, true};
+}
+
+records::Standing full_standing() {
+  return {true, {1}, {{"db", 2}}};
+}
+
 std::vector<Message> cluster_messages() {
   const cib::Origin origin{"client", "user", "node"};
   return {Offer{},
@@ -228,7 +238,11 @@ std::vector<Message> cluster_messages() {
           MemberSilent{1, "session"},
           AdoptConfiguration{"<cib/>", {{1, 2}, {3, 0}}, {{1, 1}}},
           Witnessed{1},
-          Snapshot{1, "\xff", {DispatchedAction{}}}};
+          Snapshot{1, "\xff", {DispatchedAction{}}},
+          RecordMessage{{1, records::Offer{full_copy(), full_standing(), {{1, 2}}}}},
+          RecordMessage{{1, records::Stored{2}}},
+          RecordMessage{{1, records::Open{}}},
+          RecordMessage{{1, records::Write{"db", {2, 3}, "\xff", 4}}, 5}};
 }
 
 /// Every alternative of the variant must have a sample.
@@ -267,6 +281,7 @@ TEST(Formats, RestartRecord) {
       .shutdown_locks = "<lrm_resource/>",
       .resumable = Resumable{7, true, {1}, {{1, "session"}}},
       .state = {"snapshot", "digest", "owed", Duration{9}}}));
+  recording.add(encode(RestartRecord{.standing = full_standing()}));
   recording.compare_with("restart_record");
 }
 
@@ -336,6 +351,23 @@ TEST_F(RunDirectoryFormats, ActionRecord) {
   });
   recording.add(write({.mark = 1, .host = {2, 3}, .session = 4}));
   recording.compare_with("action_record");
+}
+
+TEST_F(RunDirectoryFormats, RecordsOfResources) {
+  const std::string path = directory_ + "/records";
+  const auto write = [&](const records::Copy& copy) {
+    EXPECT_TRUE(cib_store::write_records(system_files(), directory_, encode_cbor(copy)));
+    const std::string text = read_file(path, 1UL << 20U).value_or("");
+    return text.substr(0, text.find_last_not_of('\n') + 1);  // without the padding
+  };
+  Recording recording(Recording::Syntax::binary, [&](const std::string& text) {
+    std::filesystem::remove(path + ".copy");
+    std::ofstream(path) << text;
+    const std::string bytes = cib_store::read_records(system_files(), directory_).value_or("");
+    return write(decode_cbor<records::Copy>(bytes).value_or(records::Copy{}));
+  });
+  recording.add(write(full_copy()));
+  recording.compare_with("records");
 }
 
 Replica busy_replica(int level) {
@@ -426,7 +458,10 @@ TEST(Formats, Requests) {
             ipc::ForgetFencings{"node2"},
             ipc::Hold{ipc::Hold::Kind::resource, "Web", Duration{1}},
             ipc::Hold{ipc::Hold::Kind::procedure, "drill"},
-            ipc::QueryRole{"Web"}})) {
+            ipc::QueryRole{"Web"},
+            ipc::Hold{ipc::Hold::Kind::resource, "db", Duration{1}, "reinit"},
+            ipc::QueryRecord{"db"},
+            ipc::WriteRecord{"db", "1.2", "value", true}})) {
     recording.add(ipc::encode(request, "command"));
   }
   recording.compare_with("requests");
@@ -463,6 +498,15 @@ TEST(Formats, Replies) {
             {{}}}}) {
     recording.add(ipc::encode(reply));
   }
+  recording.add(ipc::encode(
+      ipc::Reply{.record = model::RecordView{"value",
+                                             "1.2",
+                                             true,
+                                             true,
+                                             true,
+                                             "obstacle",
+                                             "limitation",
+                                             {{"node1", agent::NodeState::online, "shared"}}}}));
   recording.compare_with("replies");
 }
 
