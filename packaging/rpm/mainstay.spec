@@ -76,12 +76,14 @@ The service mainstay-remoted, with which a host or virtual machine runs the
 resources of a mainstay cluster without corosync. It replaces pacemaker-remote.
 
 %package agent-postgresql
-Summary:        PostgreSQL monitoring plugin for mainstay
+Summary:        PostgreSQL agent for mainstay
 Requires:       mainstay%{?_isa} = %{version}-%{release}
 
 %description agent-postgresql
-Runs the recurring monitors of ocf:heartbeat:pgsql with libpq while the server
-is healthy. The OCF script runs all other actions and decides every failure.
+ocf:mainstay:postgresql runs PostgreSQL with synchronous replication, fails
+over without losing an acknowledged commit, and repairs a failed node by
+itself. A second plugin runs the recurring monitors of ocf:heartbeat:pgsql with
+libpq.
 
 %package agent-mariadb
 Summary:        MariaDB and MySQL monitoring plugin for mainstay
@@ -316,6 +318,8 @@ fi
 %dir %{_libdir}/mainstay
 %{_libdir}/mainstay/agents
 %exclude %{_libdir}/mainstay/agents/pgsql.so
+%exclude %{_libdir}/mainstay/agents/postgresql.so
+%exclude %{_usr}/lib/ocf/resource.d/mainstay/postgresql
 %exclude %{_libdir}/mainstay/agents/mariadb.so
 %exclude %{_libdir}/mainstay/agents/mysql.so
 %exclude %{_libdir}/mainstay/agents/virtualdomain.so
@@ -362,6 +366,8 @@ fi
 
 %files agent-postgresql
 %{_libdir}/mainstay/agents/pgsql.so
+%{_libdir}/mainstay/agents/postgresql.so
+%{_usr}/lib/ocf/resource.d/mainstay/postgresql
 
 %files agent-mariadb
 %{_libdir}/mainstay/agents/mariadb.so

@@ -13,6 +13,7 @@
 
 import contextlib
 import json
+import re
 import shlex
 from typing import Any, Iterable
 
@@ -104,6 +105,29 @@ class PostgresqlCluster(PostgresqlServers):
 
     def note(self, node: str) -> dict[str, str]:
         return _pairs(self.run(node, f"cat {NOTE} 2>/dev/null", check=False).out)
+
+    def agent_log(self, node: str) -> str:
+        return self.run(node, "journalctl -q -o cat -u mainstayd; journalctl -q -o cat -t postgresql-db-repair").out
+
+    def repairs(self, node: str) -> list[str]:
+        """The repairs that the agent has found necessary: "rewind" or "copy"."""
+        return re.findall(r"the data requires a (rewind|copy)", self.agent_log(node))
+
+    def wait_for_notice(self, pattern: str, asked: str | None = None) -> str:
+        """Returns the line of `status` that matches."""
+        def look() -> str | None:
+            text = self.run(asked or self.running_nodes()[0], "mainstay status", check=False).out
+            return next((line for line in text.splitlines() if re.search(pattern, line)), None)
+
+        return poll(f"'{pattern}' in the status", look, self.timeout, self.poll_interval)
+
+    def diverge(self) -> None:
+        """Crashes the primary after it has created the table `diverged`, which no replica receives."""
+        primary = self.primary()
+        senders = self.sql(primary, "SELECT pid FROM pg_stat_replication").replace("\n", " ")
+        self.as_postgres(primary, f"kill -STOP {senders} && psql -Xq -c 'SET synchronous_commit = local' -c 'CREATE TABLE diverged ()' && "
+                                  f"kill -KILL $(head -1 $PGDATA/postmaster.pid) {senders}")
+        poll("a failover", lambda: self.primary() != primary, self.timeout, self.poll_interval)
 
     def wait_for_state(self, node: str, *states: str, asked: str | None = None) -> dict[str, Any]:
         """Returns the details as soon as they have one of the states."""
