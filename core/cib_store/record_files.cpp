@@ -35,7 +35,7 @@ Result<std::string> read_record_file(Files& files, const std::string& path) {
       return bytes;
     }
   }
-  return fail(Errc::corrupt, path + " is damaged");
+  return fail(Errc::corrupt, path + " is damaged. Check the disk");
 }
 
 }  // namespace

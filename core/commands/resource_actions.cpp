@@ -101,13 +101,15 @@ int resource_record(const Invocation& invocation) {
     return print_usage_error("'resource record' requires an ID, or an ID, a version and a value");
   }
   if (invocation.cib().is_file()) {
-    return print_error(fail(Errc::unsupported, "a CIB file has no records"));
+    return print_error(
+        fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
   }
   const ipc::RecordSource source{invocation.socket, ipc::RecordSource::of_environment().cib_file};
   if (args.size() == 1) {
     auto view = ipc::read_record(source, args[0], kPatience);
     if (view && view->version.empty()) {
-      view = fail(Errc::permission_denied, "only root on a cluster node may read a record");
+      view = fail(Errc::permission_denied,
+                  "this user cannot read a record. Run the command as root on a cluster node");
     }
     print(view ? record_text(*view) : "");
     return view ? kDone : print_error(view.error());

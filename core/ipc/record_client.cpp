@@ -70,7 +70,8 @@ Result<std::string> write_record(const RecordSource& source, const WriteRecord& 
                                  Duration patience) {
   // JSON would replace invalid UTF-8, and the record would have another value than the caller's.
   if (printable(write.value) != write.value) {
-    return fail(Errc::invalid_input, "the value of a record must be one line of UTF-8 text");
+    return fail(Errc::invalid_input,
+                "the value of the record is not valid. Use one line of UTF-8 text");
   }
   if (!source.cib_file.empty()) {
     return write_staged(source, write);

@@ -474,7 +474,13 @@ ipc::Reply ClusterRole::role_reply(const std::string& resource, const Peer& peer
 
 ipc::Reply ClusterRole::record_reply(const std::string& resource, const Peer& peer) {
   if (!controller_) {
-    return {.error = fail(Errc::unavailable, "mainstayd on this node is waiting for corosync")};
+    return {
+        .error = fail(
+            Errc::unavailable,
+            "mainstayd on this node is waiting for corosync. Check 'systemctl status corosync'")};
+  }
+  if (!peer.remote_node.empty()) {
+    return {.record = model::RecordView{.obstacle = "a remote node cannot use records"}};
   }
   if (!peer.user.privileged) {  // An agent validates a new resource as the user who creates it.
     model::RecordView view = controller_->record_view(resource);

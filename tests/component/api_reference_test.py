@@ -42,6 +42,8 @@ UNREACHABLE_KEYS |= {("Drills", f"drills[].{phase}[].{key}") for phase in ("outa
 UNREACHABLE_KEYS |= {("Availability", f"nodes[].offline[].{key}") for key in ("from", "to")}
 # Details require an agent that reports them. tests/lab/nightly/broken_replicas.py checks these keys.
 UNREACHABLE_KEYS |= {("Status", f"details[].{key}") for key in ("resource", "node", "summary", "values", "fit_for_promotion")}
+# Commands require an agent that declares them. daemon/agent_records_test.cpp checks these keys.
+UNREACHABLE_KEYS |= {("Agent", f"actions[].{key}") for key in ("help", "arguments", "destructive")}
 REQUEST_SCHEMAS = {"Login", "Command", "HostLogin", "HostCommand"}
 
 # Replaces journalctl. It prints the log of the test's own daemon and sessions in the format short-unix.

@@ -65,6 +65,7 @@ WARNING_SOURCES = {
     "agent_kit/unit_activation.cpp": ("warnings",),
     "fencing/choice.cpp": ("why_none",),
     "controller/status.cpp": ("notices",),
+    "controller/clients/record_keeper.cpp": ("notices",),
     "controller/departure/departure.cpp": ("condition",),
     "controller/join/join.cpp": ("notices",),
     "controller/quorum/contact.cpp": ("stale_notice",),

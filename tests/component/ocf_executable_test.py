@@ -83,7 +83,7 @@ class Executables(unittest.TestCase):
     def test_mainstay_offers_each_agent_once(self):
         host = (BUILD + "/bin/mainstay-agent-host", "--ocf-root", BUILD + "/lib/ocf")
         own = [name for name in run(*host, "--list").stdout.split() if name.startswith("ocf:mainstay:")]
-        self.assertEqual(own, ["ocf:mainstay:process"])  # It has no other provider.
+        self.assertEqual(own, ["ocf:mainstay:postgresql", "ocf:mainstay:process"])  # They have no other provider.
         self.assertEqual(run(*host, "--describe", "ocf:mainstay:Dummy").stdout,
                          run(*host, "--describe", "ocf:heartbeat:Dummy").stdout)
 

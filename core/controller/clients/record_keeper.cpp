@@ -60,13 +60,14 @@ void RecordKeeper::on(const WriteRecord& request) {
   const records::Version current = ledger_.record_of(resource).version;
   const auto prepare = [&]() -> Result<records::Message> {
     if (!request.user.privileged) {
-      return fail(Errc::permission_denied, "only root on a cluster node may write a record");
+      return fail(Errc::permission_denied,
+                  "this user cannot write a record. Run the command as root on a cluster node");
     }
     if (!node_.supports(Feature::records)) {
       return fail(Errc::unsupported, kRecordsUnsupported);
     }
     if (!cib::has_resource(node_.cib(), resource)) {
-      return fail(Errc::not_found, formatted("resource {} does not exist", resource));
+      return fail(Errc::not_found, formatted("Resource '{}' does not exist", resource));
     }
     if (request.expected != version_text(current)) {
       return fail(Errc::conflict,
@@ -172,7 +173,9 @@ void RecordKeeper::answer_pending() {
   std::erase_if(pending_, [this](const auto& entry) {
     const auto& [request, pending] = entry;
     if (ledger_.record_of(pending.resource).version != pending.version) {
-      clients_.refused(request, fail(Errc::conflict, "the record has changed. Read it again"));
+      clients_.refused(request,
+                       fail(Errc::conflict, formatted("the record of {} has changed. Read it again",
+                                                      pending.resource)));
     } else if (is_durable(pending.resource)) {
       clients_.done(request, version_text(pending.version));
       if (const auto reader = readers_.find(pending.resource); reader != readers_.end()) {
@@ -301,7 +304,7 @@ std::vector<std::string> RecordKeeper::notices() const {
   if (store_failure_.empty()) {
     return {};
   }
-  return {"this node cannot store the records of resources: " + store_failure_};
+  return {"this node cannot store the records of resources and is retrying: " + store_failure_};
 }
 
 }  // namespace mainstay::controller

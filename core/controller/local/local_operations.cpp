@@ -380,7 +380,7 @@ std::vector<Effect> LocalOperations::changed(const std::string& resource, TimePo
     effects.emplace_back(EndWatch{resource});
   } else if (Recurring& entry = recurring_.at(most_frequent->second); entry.running != 0) {
     entry.hinted = true;  // it may have looked before the change
-  } else {
+  } else if (entry.reported) {  // Otherwise it is not to begin yet.
     follow_hint(entry, now, effects);
   }
   return effects;
@@ -388,9 +388,6 @@ std::vector<Effect> LocalOperations::changed(const std::string& resource, TimePo
 
 /// Runs it now, or moves its next run forward. The run by the clock keeps its time.
 void LocalOperations::follow_hint(Recurring& entry, TimePoint now, std::vector<Effect>& effects) {
-  if (!entry.reported) {
-    return;  // it is not to begin yet
-  }
   const TimePoint due = entry.pace.next(now);
   if (due <= now) {
     entry.pace.began(now);

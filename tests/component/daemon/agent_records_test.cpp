@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "core/base/format.h"
+#include "core/base/json.h"
 #include "core/base/number.h"
 #include "core/base/read_file.h"
 #include "tests/component/daemon/operator.h"
@@ -94,7 +95,10 @@ TEST_F(RecordingAgent, IsDescribedWithItsCommandsAndValues) {
   EXPECT_THAT(text, HasSubstr("Allowed values: safe, fast, refuse\n  word (secret):"));
   EXPECT_THAT(text, HasSubstr("  write [value=VALUE] [version=VALUE] --yes:\n      Replaces the"));
   EXPECT_THAT(text, Not(HasSubstr("launch:\n    interval")));
-  EXPECT_THAT(describe("--json"), ContainsRegex("\"destructive\": ?true"));
+  const Json write = Json::parse(describe("--json")).at("actions").at(4);
+  EXPECT_EQ(write.at("help"), "Replaces the record");
+  EXPECT_EQ(write.at("arguments"), Json::array({"value", "version"}));
+  EXPECT_EQ(write.at("destructive"), true);
 }
 
 TEST_F(RecordingAgent, IsValidatedAtItsCreation) {

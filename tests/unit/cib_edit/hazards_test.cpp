@@ -34,6 +34,8 @@ TEST(Hazards, TwoResourcesManageOneObject) {
             test::Element("primitive", {{"id", "B"}, {"template", "T"}})},
            {address_resource("A", "fd00::1"), address_resource("B", "FD00:0::1").meta(disabled)},
            {mount_resource("A", "/srv"), test::group("G", {mount_resource("B", "/srv/")})},
+           {test::primitive("A", "ocf:mainstay:postgresql"),
+            test::primitive("B", "ocf:mainstay:postgresql")},
            {test::primitive("A", "ocf:heartbeat:pgsql"),
             test::primitive("B", "ocf:heartbeat:pgsql")}}) {
     EXPECT_THAT(hazards_of(pair), ElementsAre(HasSubstr("'A', 'B' manage the same")));

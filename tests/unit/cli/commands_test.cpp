@@ -249,6 +249,7 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
                             "quorum config",
                             "quorum status",
                             "resource",
+                            "resource action",
                             "resource agents",
                             "resource clone",
                             "resource create",

@@ -101,6 +101,13 @@ TEST_F(Operations, ALossIsNotAbsorbedWithoutFencingOrQuorum) {
   EXPECT_THAT(plan({Fault::fence, "node3"}).obstacle, HasSubstr("lose quorum"));
 }
 
+TEST_F(Operations, TheUnitOfPostgresqlMustNotStartTheServerOfTheNativeAgent) {
+  edit({.path = "/cib/configuration/resources",
+        .xml = R"(<primitive id="db" class="ocf" provider="mainstay" type="postgresql"/>)"});
+  EXPECT_THAT(inspections_for(cib_, state_, "node1").units,
+              testing::Contains(Field(&UnitFact::unit, "postgresql")));
+}
+
 TEST_F(Operations, AConfinedResourceIsAWarningAndNeedsItsAgentOnlyThere) {
   ban("VIP", "node1");
   ban("Site", "node3");
