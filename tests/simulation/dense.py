@@ -241,8 +241,20 @@ def failed_fencing(s):
         "resource refresh", "node standby")), s.pick("", "on fence "))
 
 
+def records(s):
+    """All nodes write a record, while disks stall, and nodes fail and return in another order."""
+    s.settings.append("records=true")
+    if len(s.members) == 2:
+        s.maybe(0.6, "quorum=" + s.pick("two_node_without_wait", "device"))
+    for _ in range(s.pick(2, 3, 4)):
+        s.lines.append(f"+{s.pick(2000, 15000, 40000)}ms {s.member()} " + s.pick(
+            "disk-hang for 8000ms", "disk-full for 20000ms", "partition for 20000ms", "power-loss for 90000ms", "daemon-crash", "restart"))
+        s.add_steps(s.some((0, 1, 1, 2), lambda: f"{s.member()} " + s.pick(
+            "blackout for 3000ms", "power-loss for 3000ms", "power-loss for 60000ms", "daemon-crash", "restart --all")))
+
+
 FAMILIES = (lost_state, lost_target, lost_source, lost_result, stalled_join, failed_action, failed_container, overlapping_commands,
-            outages, healing, failed_fencing)
+            outages, healing, failed_fencing, records)
 
 
 def scenario_of(seed):
