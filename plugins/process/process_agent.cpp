@@ -49,7 +49,8 @@ constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "log_file",
      .shortdesc = "Log file",
      .longdesc = "The file to which the program's output is appended. The user must be able to "
-                 "write it. By default, the output goes to the journal of mainstayd."},
+                 "write it. By default, the output goes to the journal, with the identifier "
+                 "process-ID."},
     {.name = "stop_signal",
      .shortdesc = "Stop signal",
      .longdesc = "The signal that ends the program: TERM, INT, QUIT, HUP, USR1, USR2, WINCH or "
