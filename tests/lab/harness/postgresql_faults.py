@@ -19,6 +19,7 @@ Fault = Callable[[PostgresqlCluster, str], End]
 SYSTEM_DISKS = (STORE, os.path.dirname(os.path.dirname(NOTE)))
 HEALING_S = 300  # longer than the longest pause of self-healing
 FENCING_S = 5  # a host that is off for longer is not in the middle of a fencing operation
+DETECTION_S = {2: 1.0, 3: 2.6}  # the timeouts for the token and the consensus in the fast profile, by the number of nodes
 # Patterns for the titles of the user postgres's processes.
 BACKEND, REPLICATION, JOB = "postgres: .*writer postgres", "postgres: .*wal(sender|receiver)", "pg_rewind|pg_basebackup"
 SERVER = "^postgres: |/postgres "
@@ -119,11 +120,16 @@ def mount_small_disks(cluster: PostgresqlCluster) -> None:
 
 
 def wait_until_healed(cluster: PostgresqlCluster, timeout: float = HEALING_S) -> str:
-    """Returns the primary. It only restores the power of hosts that stay off, as two nodes do if they fence each other at once."""
+    """Returns the primary. It only restores the power of hosts that stay off, as two nodes do if they fence each other at once.
+
+    corosync may react to a short fault after its end, so the health must outlast its timeouts."""
+    steady_seconds, last_problem = DETECTION_S[len(cluster.nodes)], time.monotonic()
     last_on = dict.fromkeys(cluster.nodes, time.monotonic())
     problems = []
 
     def look() -> str | None:
+        nonlocal last_problem
+        is_steady = time.monotonic() > last_problem + steady_seconds
         for node in cluster.nodes:
             if cluster.lab.bmcs.is_on(node):
                 last_on[node] = time.monotonic()
@@ -133,8 +139,9 @@ def wait_until_healed(cluster: PostgresqlCluster, timeout: float = HEALING_S) ->
             primary = cluster.check_health(cluster.nodes)
             for node in cluster.nodes:
                 _check_membership(cluster, node)
-            return primary
+            return primary if is_steady else None
         except LabError as error:
+            last_problem = time.monotonic()
             problems.append(error)
             return None
 

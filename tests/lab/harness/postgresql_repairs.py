@@ -4,6 +4,7 @@
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
+from .errors import LabError
 from .postgresql_cluster import NOTE, PostgresqlCluster
 
 REPAIRS = ("rewinding", "moving", "copying")
@@ -30,14 +31,17 @@ def begin_rewind(cluster: PostgresqlCluster, primary: str) -> str:
 
 
 def begin_copy(cluster: PostgresqlCluster, replica: str) -> str:
+    """Each reinit keeps the old data, so the administrator first deletes the data that the last one has kept."""
+    cluster.run(replica, f"rm -rf {cluster.layout.pgdata}.mainstay/kept-*")
     return _begin(cluster, replica, "moving|copying", lambda: cluster.mainstay(f"resource action db reinit --node {replica} --yes"))
 
 
 def _begin(cluster: PostgresqlCluster, node: str, repairs: str, cause: Callable[[], object]) -> str:
     """A job may take less than a second, so the node itself watches the note."""
     with ThreadPoolExecutor() as watcher:
-        begun = watcher.submit(cluster.run, node, f"until [[ $(<{NOTE}) =~ repair=({repairs}) ]]; do sleep 0.02; done",
-                               timeout=cluster.timeout)
+        watch = f"until [[ $(<{NOTE}) =~ repair=({repairs}) ]]; do ((SECONDS < {cluster.timeout / 2:.0f})) || exit 1; sleep 0.02; done"
+        begun = watcher.submit(cluster.run, node, watch, check=False, timeout=cluster.timeout)
         cause()
-        begun.result()
+        if begun.result().code != 0:
+            raise LabError(f"{node} has not begun {repairs}: {cluster.note(node)}")
     return node
