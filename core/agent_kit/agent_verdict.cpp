@@ -40,7 +40,8 @@ struct Complaint {
 
 conformance::Step step_for(const model::ClusterState& state, const model::Resource& resource,
                            const std::string& action) {
-  conformance::Step step{.action = action, .resource = resource.id, .timeout = kTimeout};
+  conformance::Step step{
+      .action = action, .resource = resource.name_in_history(), .timeout = kTimeout};
   for (const model::Operation& operation : resource.operations) {
     const auto timeout = operation.meta.find("timeout");
     if (operation.name == action && timeout != operation.meta.end()) {
@@ -290,12 +291,8 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
   if (action == "validate-all") {  // It does not look at the running resource.
     return ask(invocation, agent, step, false, output);
   }
-  const auto unique = step.meta.find("globally-unique");
-  const bool is_unique =
-      unique != step.meta.end() && cib::parse_boolean(unique->second).value_or(false);
   // The plugin and then the script may each use the whole timeout.
-  const auto turn =
-      take_turn(invocation, is_unique ? step.resource : id, action, 2 * (step.timeout + kGrace));
+  const auto turn = take_turn(invocation, step.resource, action, 2 * (step.timeout + kGrace));
   return turn ? ask(invocation, agent, step, false, output) : turn.error();
 }
 

@@ -423,7 +423,8 @@ void ClusterRole::on_request(std::uint64_t id, ipc::Request&& request, const Pee
     answer(id, {.detail = is_done ? "yes" : ""});
   } else if (const auto* hold = std::get_if<ipc::Hold>(&request)) {
     if (peer.remote_node.empty()) {
-      node_.holds().add(id, *hold, peer);
+      const Status added = node_.holds().add(id, *hold, peer);
+      added ? audit_.answered(id, {}) : answer(id, {.error = added.error()});
     } else {
       answer(id,
              {.error = fail(

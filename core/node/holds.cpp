@@ -9,19 +9,17 @@
 
 namespace mainstay::node {
 
-void Holds::add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer) {
+Status Holds::add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer) {
   const bool is_turn = hold.kind == ipc::Hold::Kind::resource;
   if (is_turn && peer.user.name != "root") {
-    clients_.answer(
-        id,
-        {.error = fail(
-             Errc::permission_denied,
-             "permission denied: only root can run an agent's action. Run the command as root")});
-  } else if ((is_turn ? turns_.size() : procedures_.size()) >= kMaxOfEachKind) {
-    clients_.answer(id,
-                    {.error = fail(Errc::limit_exceeded,
-                                   "too many commands are running on this node. Try again later")});
-  } else if (is_turn) {
+    return fail(Errc::permission_denied,
+                "permission denied: only root can run an agent's action. Run the command as root");
+  }
+  if ((is_turn ? turns_.size() : procedures_.size()) >= kMaxOfEachKind) {
+    return fail(Errc::limit_exceeded,
+                "too many commands are running on this node. Try again later");
+  }
+  if (is_turn) {
     turns_.try_emplace(id, loop_);
     publish_turns();
     executor_.take_turn(id, hold.name, [this, id, limit = hold.limit] {
@@ -37,6 +35,7 @@ void Holds::add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer) {
     publish_procedures();
     clients_.answer(id, {});
   }
+  return Done{};
 }
 
 void Holds::remove(std::uint64_t id) {

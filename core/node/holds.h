@@ -22,8 +22,8 @@ class Holds {
   Holds(os::Loop& loop, executor::AgentExecutor& executor, Clients& clients, Publish publish)
       : loop_(loop), executor_(executor), clients_(clients), publish_(std::move(publish)) {}
 
-  /// Answers the request when it is granted or refused.
-  void add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer);
+  /// Answers the request when it is granted. The caller answers with the error of a refusal.
+  Status add(std::uint64_t id, const ipc::Hold& hold, const Peer& peer);
   /// Ignores an unknown ID.
   void remove(std::uint64_t id);
   /// Replaces the values that an earlier daemon has left.

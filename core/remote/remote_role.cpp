@@ -162,7 +162,9 @@ void RemoteRole::answer_soon(std::uint64_t id, const Request& request, bool may_
 void RemoteRole::on_request(std::uint64_t id, ipc::Request&& request, const node::Peer& peer) {
   node::Clients& clients = node_.host().clients;
   if (const auto* hold = std::get_if<ipc::Hold>(&request)) {
-    node_.holds().add(id, *hold, peer);
+    if (const Status added = node_.holds().add(id, *hold, peer); !added) {
+      clients.answer(id, {.error = added.error()});
+    }
   } else if (controller_->name().empty()) {
     clients.answer(id, {.error = RequestRelay::not_connected()});
   } else if (std::holds_alternative<ipc::QueryTimes>(request)) {
