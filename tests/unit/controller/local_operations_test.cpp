@@ -157,6 +157,16 @@ TEST(LocalOperations, AHintWhileTheMonitorRunsMonitorsOnceMore) {
   EXPECT_EQ(call_of(effects), 0U);
 }
 
+// The agent host sends no further hint until a monitor has run.
+TEST(LocalOperations, AHintDuringTheFirstMonitorMonitorsOnceMore) {
+  LocalOperations local;
+  const std::uint64_t call = call_of(local.order(ordered("monitor", "A", kInterval), {}));
+  EXPECT_TRUE(local.changed("A", {}).empty());
+  std::vector<Effect> effects;
+  EXPECT_TRUE(local.finished(outcome(call, 0), {}, effects));
+  EXPECT_NE(call_of(effects), 0U);
+}
+
 TEST(LocalOperations, HintsWithoutEndCostLittle) {
   Monitored monitored;
   monitored.now += Duration{1};
