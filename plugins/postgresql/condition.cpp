@@ -46,7 +46,7 @@ void describe(const Site& site, const Condition& condition) {
     const SynchronousSet& set = database->set;
     const bool is_synchronous =
         set.is_synchronous && set.members.size() > 1 && set.members.contains(site.self);
-    context.set_detail("synchronous", is_synchronous ? "true" : "false");
+    context.set_detail("synchronous", is_synchronous ? "1" : "0");
   }
   if (condition.phase != Phase::primary && !condition.keeps_score) {
     context.set_fit_for_promotion(condition.score.has_value());

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/base/number.h"
 #include "plugins/postgresql/old_data.h"
@@ -70,8 +69,7 @@ void import_configuration(const Site& site, Session& primary, const Data& data) 
   const Path directory =
       Path(primary.row("SHOW config_file", 30s).text(0)).lexically_normal().parent_path();
   const Path own = site.files.config_file().value_or(directory / "").parent_path();
-  if (directory.parent_path().parent_path() != distributions::kPostgresqlConfigurations ||
-      own != directory) {
+  if (!is_debian_configuration(directory) || own != directory) {
     return;
   }
   const std::string path = primary.literal(directory.string() + "/");
@@ -87,6 +85,10 @@ void import_configuration(const Site& site, Session& primary, const Data& data) 
   fs::create_directories(directory / "conf.d");
   for (const Row& row : files) {
     const Path file = directory / row.text(0);
+    if (file.filename() ==
+        "start.conf") {  // systemd must be told of a change; the launch does that.
+      continue;
+    }
     if (!fs::exists(file) || (data.contents == Contents::unused && is_unedited(file, directory))) {
       replace_text(file, from_hex(row.text(1)));
     }

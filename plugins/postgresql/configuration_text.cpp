@@ -30,6 +30,13 @@ char lowered(char c) {
   return static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
 }
 
+Strings words_of(std::string_view line) {
+  std::string text(line);
+  std::ranges::replace_if(
+      text, [](char c) { return c == '\t' || c == '\r'; }, ' ');
+  return split_at_spaces(text);
+}
+
 /// FNV-1a, which is the same in every build.
 std::string digest_of(std::string_view text) {
   std::uint32_t digest = 0x811c9dc5;
@@ -103,7 +110,7 @@ AccessFile parse_access(std::string_view text) {
   while (!text.empty()) {
     const std::string_view line = take_until(text, '\n');
     // The lines are recognized by themselves, so that a lost marker removes none of the user's.
-    if (const Strings words = split_at_spaces(line);
+    if (const Strings words = words_of(line);
         words.size() == 5 && words[0] == "host" && words[2].starts_with(kNamePrefix)) {
       file.admitted[words[2]] = words[3].substr(0, words[3].find('/'));
     } else if (!line.starts_with(kBlockBegin) && !line.starts_with(kBlockEnd)) {
@@ -126,7 +133,7 @@ std::string digest_of_rules(std::string_view text) {
   std::string rules;
   while (!text.empty()) {
     std::string_view line = take_until(text, '\n');
-    for (const std::string& word : split_at_spaces(take_until(line, '#'))) {
+    for (const std::string& word : words_of(take_until(line, '#'))) {
       rules += word + ' ';
     }
   }

@@ -136,7 +136,8 @@ void Follower::attach(Site& site, Session& session, const Replay& replay,
     // The control file may still name an earlier timeline. The second restartpoint updates it.
     session.query("CHECKPOINT; CHECKPOINT", agent::time_left(site.context) / 2);
     fork = fork_of(static_cast<Timeline>(
-        session.row(formatted("SELECT {}", kControlTimeline), site.limit(kQueryPatience)).number(0)));
+        session.row(formatted("SELECT {}", kControlTimeline), site.limit(kQueryPatience))
+            .number(0)));
   }
   if (replay.replayed > fork && !is_recovering(site.note())) {
     require_repair(site, Repair::rewind_due,

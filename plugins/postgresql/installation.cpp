@@ -2,6 +2,7 @@
 #include "plugins/postgresql/installation.h"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -89,6 +90,10 @@ void read_control_data(std::string_view text, Data& data) {
 }
 
 }  // namespace
+
+bool is_debian_configuration(const Path& directory) {
+  return directory.parent_path().parent_path() == distributions::kPostgresqlConfigurations;
+}
 
 Installation::Installation(const agent::ActionContext& context, Account account)
     : context_(context),
@@ -190,7 +195,7 @@ agent::ProgramOptions Installation::server_options() const {
       .environment = {"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
                       "HOME=" + account_.home, "USER=" + account_.name}};
   const Path directory = config_file().value_or(Path()).parent_path();
-  if (directory.parent_path().parent_path() == distributions::kPostgresqlConfigurations) {
+  if (is_debian_configuration(directory)) {
     const AsUser as_user(account_);
     for (const auto& [name, value] :
          assignments_in(read_text(directory / "environment").value_or(""))) {
@@ -291,7 +296,8 @@ bool Installation::has_unlogged_tables() const {
   const AsUser as_user(account_);
   return std::ranges::any_of(std::array{"base", "pg_tblspc"}, [this](const char* top) {
     const fs::recursive_directory_iterator files(pgdata_ / top,
-                                                 fs::directory_options::follow_directory_symlink);
+                                                 fs::directory_options::follow_directory_symlink |
+                                                     fs::directory_options::skip_permission_denied);
     return std::any_of(fs::begin(files), fs::end(files),
                        [](const auto& file) { return file.path().string().ends_with("_init"); });
   });
@@ -315,11 +321,31 @@ std::vector<Path> Installation::tablespaces() const {
   return directories;
 }
 
+void Installation::own_lost_and_found() const {
+  std::vector<Path> directories = tablespaces();
+  directories.insert(directories.end(), {pgdata_, pgdata_ / "pg_wal"});
+  for (const Path& directory : directories) {
+    const agent::detail::Descriptor opened(
+        ::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const agent::detail::Descriptor lost(
+        ::openat(opened.get(), "lost+found", O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+    struct stat parent {};
+    if (lost && ::fstat(opened.get(), &parent) == 0 && parent.st_uid == account_.credentials.user &&
+        ::fchown(lost.get(), parent.st_uid, parent.st_gid) != 0) {
+      context_.log(agent::LogSeverity::warning,
+                   "cannot change the owner of lost+found in " + directory.string());
+    }
+  }
+}
+
 void Installation::disable_distribution_start() const {
   const Path file = config_file().value_or(pgdata_ / "").replace_filename("start.conf");
+  if (!is_debian_configuration(file.parent_path())) {
+    return;
+  }
   {
     const AsUser as_user(account_);
-    std::string text = "\n" + read_text(file).value_or("");
+    std::string text = "\n" + read_text(file).value_or("auto\n");
     const std::size_t at = text.find("\nauto");
     if (at == std::string::npos) {
       return;

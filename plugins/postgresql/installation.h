@@ -18,6 +18,9 @@ inline constexpr int kOldestMajor = 15;
 /// The subdirectory that receives a copy until it is complete.
 inline constexpr const char* kIncoming = "mainstay-incoming";
 
+/// Whether Debian's tools manage the configuration in that directory.
+bool is_debian_configuration(const Path& directory);
+
 class Installation {
  public:
   /// `context` must outlive this.
@@ -60,6 +63,8 @@ class Installation {
   /// Ignores errors.
   void remove(const Path& name) const;
 
+  /// pg_basebackup and pg_rewind fail if the user cannot read that directory of a mount point.
+  void own_lost_and_found() const;
   /// Keeps Debian's units from starting this database.
   void disable_distribution_start() const;
 

@@ -19,6 +19,13 @@ std::string started_file(const Site& site) {
   return agent::state_path(site.context, ".started");
 }
 
+/// A server that was started outside the cluster must be restarted if no replica can reach it.
+std::optional<int> running_primary_score(const Site& site) {
+  const bool is_reachable =
+      agent::was_started(site.context) || site.server.listens_on(site.address());
+  return is_reachable ? std::optional(kRunningPrimaryScore) : std::nullopt;
+}
+
 Condition failed(const Site& site, std::string why) {
   return {.phase = site.note().is_writable ? Phase::primary : Phase::stopped,
           .failure = std::move(why)};
@@ -135,7 +142,7 @@ void Instance::look_at_primary(Site& site, Condition& condition) {
     // Only a clean stop shows whether this is the distribution's unused cluster.
     condition.keeps_score = false;
     condition.score =
-        site.files.inspect().may_be_unused ? std::nullopt : std::optional(kRunningPrimaryScore);
+        site.files.inspect().may_be_unused ? std::nullopt : running_primary_score(site);
     if (site.may_act() && condition.score) {
       begin_database(site, condition);
     }
@@ -145,7 +152,7 @@ void Instance::look_at_primary(Site& site, Condition& condition) {
   condition.is_recorded = verdict == Verdict::run && site.database()->set.primary == site.self;
   condition.keeps_score = false;
   if (condition.is_recorded || (!site.view().is_durable && !site.peer_in(Phase::primary))) {
-    condition.score = kRunningPrimaryScore;
+    condition.score = running_primary_score(site);
   }
   if (!condition.is_recorded) {
     condition.notice =

@@ -67,6 +67,7 @@ void launch(Site& site, const Data& data) {
         data.has_crashed || (site.note().was_primary && !is_decided) || is_diverged.value_or(false);
   }
   site.files.disable_distribution_start();
+  site.files.own_lost_and_found();
   retire(site);
   site.server.launch(data, options);
 }
@@ -124,8 +125,10 @@ void Launcher::repair(Site& site, Verdict verdict, Condition& condition) {
         formatted("no data is replaced until the data of {} is adopted or replaced", *other);
   } else if (!site.running_primary()) {
     failed_repairs_ = 0;
-    condition.notice =
-        "the data is not usable, and no primary is running from which it can be repaired";
+    condition.notice = formatted(
+        "the data requires a repair, which waits for a primary. If no other node has the data, run "
+        "{}",
+        site.command("adopt", site.self));
   } else if (!may_replace_data(site.database()->set, site.self)) {
     condition.is_busy = true;
   } else {

@@ -85,7 +85,8 @@ std::optional<Replica> Leader::judge(const Site& site, Session& session, const s
   const bool is_lost = peer.state == agent::NodeState::offline || is_stalled;
   if (is_lost && sender.flushed != 0 && site.may_act()) {
     // It would occupy the slot until wal_sender_timeout.
-    session.query(formatted("SELECT pg_terminate_backend({})", sender.pid), site.limit(kQueryPatience));
+    session.query(formatted("SELECT pg_terminate_backend({})", sender.pid),
+                  site.limit(kQueryPatience));
   }
   if (is_lost || (peer.report && !peer.is_standby()) ||
       site.parameters.async_nodes.contains(node)) {
@@ -163,7 +164,8 @@ bool Leader::confirm(const Site& site, Session& session, std::uint64_t version) 
     }
   }
   proof_.barrier = {
-      version, session.row("SELECT pg_current_wal_flush_lsn()", site.limit(kQueryPatience)).position(0)};
+      version,
+      session.row("SELECT pg_current_wal_flush_lsn()", site.limit(kQueryPatience)).position(0)};
   return true;
 }
 

@@ -57,9 +57,6 @@ std::map<std::string, Report> all_reports(const Site& site, Phase own_phase) {
 }
 
 void prepare_command(Site& site) {
-  if (!site.lock(agent::time_left(site.context) / 2)) {
-    throw Failure("another action of the resource is running on this node. Try again");
-  }
   site.refresh();
   if (site.view().nodes.empty()) {
     throw Failure(site.view().obstacle.empty() ? "the cluster is not running on this node"

@@ -98,12 +98,12 @@ constexpr std::array kActions{
     agent::Action{.name = "reload-agent"},
     agent::Action{.name = "validate-all"},
     agent::Action{.name = "meta-data", .timeout_ms = 5'000},
-    agent::Action{
-        .name = "adopt",
-        .timeout_ms = 60'000,
-        .description = "Makes the data of this node the database. Commits that only other nodes "
-                       "have are lost. Their data is moved aside, and replaced with a copy.",
-        .destructive = true},
+    agent::Action{.name = "adopt",
+                  .timeout_ms = 60'000,
+                  .description =
+                      "Makes the data of this node the database. Commits that only other nodes "
+                      "have are lost. Their data is moved aside, and replaced with a copy.",
+                  .destructive = true},
     agent::Action{.name = "reinit",
                   .timeout_ms = 60'000,
                   .description = "Replaces the data of this node with a copy of the primary. The "
@@ -284,10 +284,7 @@ class PostgresqlAgent final : public agent::ResourceAgent {
   template <class Work>
   ActionResult change(const ActionContext& context, Work work) {
     is_in_transition_ = true;
-    return with_site(context, [&](Site& site) {
-      site.lock(agent::time_left(context) / 4);
-      return work(site);
-    });
+    return with_site(context, work);
   }
 
   /// No stop follows a probe that reports "not running", so remaining backends are a failure.
@@ -303,11 +300,8 @@ class PostgresqlAgent final : public agent::ResourceAgent {
   /// and for the first monitor, so those look once, and request the next monitor.
   ActionResult attend(Site& site) {
     const ActionContext& context = site.context;
-    if (!context.is_probe()) {
-      site.lock(site.limit(2s));
-    }
     const agent::detail::Deadline deadline(
-        std::exchange(is_in_transition_, false) || context.is_probe() ? 0ms : site.limit(500ms));
+        std::exchange(is_in_transition_, false) || context.is_probe() ? 0ms : site.limit(2s));
     Condition condition;
     bool is_busy = false;
     do {

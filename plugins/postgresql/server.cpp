@@ -187,6 +187,15 @@ int Server::port() const {
   return leading_number<int>(pid_file_line(4)).value_or(0);
 }
 
+bool Server::listens_on(const std::string& address) const {
+  const std::string first = pid_file_line(6);
+  const bool is_local =
+      first.empty() || first == "localhost" || first == "127.0.0.1" || first == "::1";
+  return address.empty() || !is_local ||
+         agent::check_tcp({address, static_cast<std::uint16_t>(port())}, 1s).code ==
+             agent::OcfExitCode::success;
+}
+
 Session Server::connect(Milliseconds limit) const {
   const std::string sockets = pid_file_line(5);
   if (sockets.empty()) {
@@ -214,20 +223,27 @@ void Server::configure(const Settings& settings) const {
   }
 }
 
-void Server::reload() const {
-  if (const auto postmaster = find()) {
-    agent::send_signal(*postmaster, SIGHUP);
+/// The postmaster has no signal handlers before it has written its status to the PID file.
+void Server::signal(int number) const {
+  const auto postmaster = find();
+  if (postmaster && agent::wait_until(agent::time_left(context_) / 4, [&] {
+        return !pid_file_line(8).empty() || !agent::is_running(*postmaster);
+      })) {
+    agent::send_signal(*postmaster, number);
   }
 }
 
+void Server::reload() const {
+  signal(SIGHUP);
+}
+
 void Server::request_promotion() const {
-  // The postmaster has no handler for the signal before it has created its PID file.
-  if (const auto postmaster = find(); postmaster && !pid_file_line(8).empty()) {
+  {
     const AsUser as_user(files_.account());
     const agent::detail::Descriptor file(
         ::open((files_.pgdata() / "promote").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
-    agent::send_signal(*postmaster, SIGUSR1);
   }
+  signal(SIGUSR1);
 }
 
 bool Server::has_argument(const std::string& text) const {

@@ -44,6 +44,8 @@ class Server {
   Session connect(Milliseconds limit) const;
   /// 0 while the server has not opened it.
   int port() const;
+  /// False if it listens only on the loopback interface.
+  bool listens_on(const std::string& address) const;
 
   /// Writes postgresql.auto.conf, which also applies to a server that an administrator starts.
   void configure(const Settings& settings) const;
@@ -63,6 +65,7 @@ class Server {
   std::string idle_replay() const;
 
  private:
+  void signal(int number) const;
   std::string pid_file_line(std::size_t number) const;
   bool has_argument(const std::string& text) const;
   std::vector<agent::Process> processes() const;

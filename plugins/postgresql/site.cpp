@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plugins/postgresql/site.h"
 
-#include <sys/file.h>
+#include <sys/stat.h>
 
 #include <utility>
 
@@ -18,14 +18,6 @@ Site::Site(const agent::ActionContext& action, Account account)
       server(action, files),
       self(agent::node_name(action)),
       directory_(Path(action.parameter("notes")) / action.resource_id()) {}
-
-bool Site::lock(Milliseconds limit) {
-  lock_ = agent::detail::Descriptor(
-      ::open(agent::state_path(context, ".lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-  is_locked_ = lock_ && agent::wait_until(
-                            limit, [this] { return ::flock(lock_.get(), LOCK_EX | LOCK_NB) == 0; });
-  return is_locked_;
-}
 
 void Site::refresh() {
   view_ = agent::read_record(context);

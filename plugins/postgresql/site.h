@@ -52,9 +52,6 @@ class Site {
   const Server server;
   const std::string self;
 
-  /// Excludes the other actions on this node: an administrator's command runs beside the monitors.
-  /// Returns false at the limit.
-  bool lock(Milliseconds limit);
   void refresh();
 
   const agent::RecordView& view() const { return view_; }
@@ -64,7 +61,7 @@ class Site {
   /// What this node has shared last.
   const Report& shared() const { return shared_; }
   /// Whether the agent may act on the record by itself.
-  bool may_act() const { return view_.is_durable && view_.is_managed && is_locked_; }
+  bool may_act() const { return view_.is_durable && view_.is_managed && !context.is_probe(); }
 
   /// The other node on which the recorded promotion is running.
   std::optional<std::string> running_primary() const;
@@ -110,8 +107,6 @@ class Site {
   void save(const Note& note);
 
   Path directory_;
-  agent::detail::Descriptor lock_;
-  bool is_locked_ = false;
   agent::RecordView view_;
   std::optional<Database> database_;
   std::map<std::string, Peer> peers_;

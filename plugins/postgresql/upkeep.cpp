@@ -56,7 +56,8 @@ void keep_roles(const Site& site, Session& session) {
   }
   for (const auto& [role, verifier] : existing) {
     if (!wanted.contains(role)) {
-      session.query(formatted("DROP OWNED BY {0}; DROP ROLE {0}", role), site.limit(kUpkeepPatience));
+      session.query(formatted("DROP OWNED BY {0}; DROP ROLE {0}", role),
+                    site.limit(kUpkeepPatience));
     }
   }
 }

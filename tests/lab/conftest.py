@@ -14,6 +14,7 @@ import pytest
 from harness import CannotRun, Lab, LabError, cannot_run_reason
 from harness.host import Host
 from harness.narrator import Narrator
+from harness.postgresql_cluster import PostgresqlCluster
 from harness.running import ROOT, built_package, say_how_to_log_in
 
 SKIP_RETURN_CODE = 77
@@ -174,3 +175,23 @@ def lab(request, open_lab, host_names, debs, host_kind):
 def admin(lab):
     """Runs commands on the hosts of `lab` and checks their output."""
     return Narrator(lab)
+
+
+@pytest.fixture
+def start_postgresql(lab, request):
+    """A function that returns a healthy PostgresqlCluster whose primary is node1. It takes lines for postgresql.conf, and parameters."""
+    cluster = PostgresqlCluster(lab)
+
+    def start_cluster(settings="", **parameters):
+        cluster.boot()
+        cluster.create_databases()
+        cluster.on_each(lambda node: cluster.configure(node, settings))
+        cluster.create_cluster()
+        cluster.create_resource(**parameters)
+        assert cluster.wait_until_healthy() == "node1"
+        return cluster
+
+    failures = request.session.testsfailed
+    yield start_cluster
+    if request.session.testsfailed > failures:
+        cluster.diagnose(request.node.originalname)

@@ -121,12 +121,12 @@ class PostgresqlCluster(PostgresqlServers):
 
         return poll(f"'{pattern}' in the status", look, self.timeout, self.poll_interval)
 
-    def diverge(self) -> None:
-        """Crashes the primary after it has created the table `diverged`, which no replica receives."""
+    def diverge(self, *statements: str) -> None:
+        """Crashes the primary after it has created the table `diverged` and run the statements, which no replica receives."""
         primary = self.primary()
         senders = self.sql(primary, "SELECT pid FROM pg_stat_replication").replace("\n", " ")
-        self.as_postgres(primary, f"kill -STOP {senders} && psql -Xq -c 'SET synchronous_commit = local' -c 'CREATE TABLE diverged ()' && "
-                                  f"kill -KILL $(head -1 $PGDATA/postmaster.pid) {senders}")
+        commands = " ".join(f"-c {shlex.quote(each)}" for each in ("SET synchronous_commit = local", "CREATE TABLE diverged ()", *statements))
+        self.as_postgres(primary, f"kill -STOP {senders} && psql -Xq {commands} && kill -KILL $(head -1 $PGDATA/postmaster.pid) {senders}")
         poll("a failover", lambda: self.primary() != primary, self.timeout, self.poll_interval)
 
     def wait_for_state(self, node: str, *states: str, asked: str | None = None) -> dict[str, Any]:
@@ -171,7 +171,7 @@ class PostgresqlCluster(PostgresqlServers):
         synchronous = set() if self.parameters.get("mode") == "async" else members - {primary}
         for node in synchronous:
             details = _details(status, node)
-            _require(details.get("synchronous") == "true" and details.get("fit_for_promotion", True), f"{node} reports {details}")
+            _require(details.get("synchronous") == "1" and details.get("fit_for_promotion", True), f"{node} reports {details}")
         _require(not status["in_flight"], f"actions are in progress: {status['in_flight']}")
         seen = self.sql(primary, f"SELECT pg_is_in_recovery(); {REPLICATION}", timeout=self.timeout / 10).split()
         _require(seen == ["f", f"{len(nodes) - 1}|{len(synchronous)}"], f"recovery and streaming|synchronous replicas of {primary}: {seen}")

@@ -12,7 +12,7 @@ from .errors import LabError
 from .lab import Lab
 from .network import CLIENT_NUMBER, SERVICE
 from .postgresql_layouts import DEBIAN, DEBIAN_BINDIR, Layout
-from .process import Answer, call
+from .process import Answer, call, poll
 from .running import ROOT
 
 ADDRESS = f"{SERVICE}.10"
@@ -110,6 +110,21 @@ class PostgresqlServers:
     def signal_postmaster(self, node: str, signal: str = "KILL") -> None:
         self.run(node, f"kill -{signal} $(head -1 {self.layout.pgdata}/postmaster.pid)")
 
+    def fingerprint(self, node: str, directory: str = "") -> str:
+        """A digest of the files in the data directory, or in another one."""
+        return self.run(node, f"cd {directory or self.layout.pgdata} && find . -type f | sort | xargs cksum | cksum").out
+
+    def wait_for_command(self, node: str, command: str) -> None:
+        poll(f"the success of '{command}' on {node}", lambda: self.run(node, command, check=False).code == 0, 120, 0.1)
+
+    def wait_for_sql(self, node: str, text: str, expected: str) -> None:
+        def has_result() -> bool:
+            with contextlib.suppress(LabError):
+                return self.sql(node, text) == expected
+            return False
+
+        poll(f"the result '{expected}' of '{text}' on {node}", has_result, 120, 0.1)
+
     def save_logs(self, directory: str) -> None:
         """Saves the servers' log files. The journals have the rest."""
         os.makedirs(directory, exist_ok=True)
@@ -126,14 +141,18 @@ class PostgresqlServers:
                 parts.append(f"-- {error}")
         return "\n".join(parts)
 
+    def diagnose(self, name: str) -> None:
+        """Prints describe() and saves the servers' logs in out/lab/<name>/."""
+        print(self.describe(), flush=True)
+        with contextlib.suppress(LabError):
+            self.save_logs(f"{ROOT}/out/lab/{name}")
+            print(f"-- logs of PostgreSQL: {ROOT}/out/lab/{name}", flush=True)
+
     @contextlib.contextmanager
     def diagnosed(self, name: str) -> Iterator[None]:
-        """After a failure in the block, prints describe() and saves the servers' logs in out/lab/<name>/."""
+        """Calls diagnose() after a failure in the block."""
         try:
             yield
         except Exception:
-            print(self.describe(), flush=True)
-            with contextlib.suppress(LabError):
-                self.save_logs(f"{ROOT}/out/lab/{name}")
-                print(f"-- logs of PostgreSQL: {ROOT}/out/lab/{name}", flush=True)
+            self.diagnose(name)
             raise

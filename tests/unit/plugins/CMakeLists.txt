@@ -12,4 +12,5 @@ mainstay_test(unit_plugins_process LABEL unit SOURCES program_test.cpp DEPENDS m
 mainstay_test(unit_plugins_partial LABEL unit SOURCES partial_test.cpp DEPENDS mainstay_shared_partial)
 mainstay_test(unit_plugins_ping LABEL unit SOURCES ping_test.cpp DEPENDS mainstay_ping)
 mainstay_test(unit_plugins_node_facts LABEL unit SOURCES node_facts_test.cpp DEPENDS mainstay_health mainstay_sysinfo)
-mainstay_test(unit_plugins_postgresql LABEL unit SOURCES synchronous_set_runs_test.cpp synchronous_set_test.cpp DEPENDS mainstay_postgresql)
+mainstay_test(unit_plugins_postgresql LABEL unit SOURCES postgresql_data_test.cpp postgresql_text_test.cpp
+  synchronous_set_runs_test.cpp synchronous_set_test.cpp DEPENDS mainstay_postgresql)
