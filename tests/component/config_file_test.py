@@ -47,7 +47,8 @@ def guides():
             "gfs2": ipmi + storage("GFS2"), "scsi": storage("SCSI reservations on iSCSI"), "sbd": storage("SBD fencing") + files,
             "watchdog": storage("Watchdog fencing") + files,
             **{name: ipmi + commands(f"docs/howto/{name}.md", "Create the resources")
-               for name in ("haproxy", "mariadb", "postgresql", "redis")}}
+               for name in ("haproxy", "mariadb", "postgresql-paf", "redis")},
+            "postgresql": ipmi + commands("docs/howto/postgresql.md", "Set up")}
 
 
 def yaml_blocks(page):

@@ -10,7 +10,7 @@ set(night_apache_parameters 0 1 2 3 bookworm trixie sid)
 set(night_el_hosts_parameters el9 el10)
 set(night_el_network_parameters el9 el10)
 set(night_fault_injection_parameters 2 3 without_fencing)
-set(night_first_month_parameters getting_started haproxy pgsql mariadb redis drbd)
+set(night_first_month_parameters getting_started haproxy postgresql pgsql mariadb redis drbd)
 set(night_generated_parity_parameters 2 3 remote notify2 notify3)
 set(night_host_interruptions_parameters SIGINT SIGKILL node administrator)
 set(night_partial_agents_parameters bookworm trixie sid)
@@ -112,7 +112,8 @@ set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY 
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
   night_load_balancer night_postgresql_benchmark night_quorum_votes night_virtual_machines
   night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
-  night_first_month_haproxy night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
+  night_first_month_haproxy night_first_month_postgresql night_postgresql_conversion
+  night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)
 
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.
 set(in_debian LABELS hosts docs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/in-debian)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The guides that first_month.py tests. The commands that set up, operate and repair each service are in its page."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 
 @dataclass(frozen=True)
@@ -65,8 +65,8 @@ HAPROXY = Guide(
 DATABASE_SECTIONS = ("Prepare the servers", "Create the resources")
 PGDATA = "/var/lib/postgresql/15/main"
 PSQL = "PGCONNECT_TIMEOUT=2 PGPASSWORD=APP_PASSWORD /usr/lib/postgresql/15/bin/psql -h 192.168.56.10 -U app -d shop -Atqc"
-POSTGRESQL = Guide(
-    name="pgsql", page="postgresql", packages=("postgresql", "resource-agents-paf"), set_up=DATABASE_SECTIONS,
+PAF = Guide(
+    name="pgsql", page="postgresql-paf", packages=("postgresql", "resource-agents-paf"), set_up=DATABASE_SECTIONS,
     resource="pgsql", address="pgsql-vip",
     # The hosts inherit this machine's files, which may include PostgreSQL's configuration without its data.
     prepare=f"[ -d {PGDATA} ] || {{ rm -rf /etc/postgresql/15/main; pg_createcluster 15 main; }}",
@@ -76,6 +76,13 @@ POSTGRESQL = Guide(
     read=f"{PSQL} 'SELECT n FROM written'",
     kill=f"kill -KILL $(head -1 {PGDATA}/postmaster.pid)",
     rejoin="Rejoin a failed primary", repairs_before_start=True, is_synchronous=False)
+
+POSTGRESQL = replace(
+    PAF, name="postgresql", page="postgresql", packages=("postgresql",), set_up=("Set up",), resource="db", address="db-vip",
+    debs=("mainstay-agent-postgresql",), replicates=(r"db on node[12]: synchronous replica of node[12]",),
+    # The hosts must not share the system identifier of this machine's database.
+    prepare="systemctl stop postgresql@15-main; rm -rf /etc/postgresql/15 /var/lib/postgresql/15; pg_createcluster 15 main",
+    rejoin="", repairs_before_start=False, is_synchronous=True)
 
 SQL = "mariadb --connect-timeout=1 -h 192.168.56.20 -u app -pAPP_PASSWORD -Nse"
 MARIADB = Guide(
@@ -131,4 +138,4 @@ EOF""",
     read="curl --silent --fail --max-time 60 http://192.168.56.10/records",
     kill="pkill -KILL -x apache2 || drbdadm down web")
 
-GUIDES = (GETTING_STARTED, HAPROXY, POSTGRESQL, MARIADB, REDIS, DRBD)
+GUIDES = (GETTING_STARTED, HAPROXY, POSTGRESQL, PAF, MARIADB, REDIS, DRBD)

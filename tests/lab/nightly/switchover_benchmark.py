@@ -8,7 +8,7 @@ import pytest
 
 from harness.guide_service import CLIENT, NODES, Service, other
 from harness.managed_cluster import MAINSTAY, PACEMAKER
-from nightly.first_month_list import POSTGRESQL
+from nightly.first_month_list import PAF
 
 ROUNDS = 6
 STREAMING = "su - postgres -c \"psql -Atc 'SELECT state FROM pg_stat_replication'\""
@@ -55,7 +55,7 @@ def hand_over_to_pacemaker(service):
 @pytest.mark.requires("pacemakerd")
 @pytest.mark.hosts(*NODES, CLIENT)
 def test_switchover_benchmark(lab, admin):
-    service = Service(lab, admin, POSTGRESQL)
+    service = Service(lab, admin, PAF)
     service.install()
     service.set_up()
     rows = [measure(service, MAINSTAY)]
