@@ -71,6 +71,10 @@ class DurableWrites(unittest.TestCase):
         os.makedirs(STORE, exist_ok=True)
         return self.check(f"{BIN}/mainstay-cib-writer", STORE, "10", stdin=CIB, changes=f"{STORE}/cib.xml")
 
+    def store_records(self):
+        subprocess.run([f"{BIN}/mainstay-cib-writer", STORE, "records"], input=b"old", check=True)
+        self.assertEqual(len(list(Path(STORE).glob("records*"))), 2)
+
     def test_the_store_needs_each_of_its_syncs(self):
         self.store()
         calls, before, after = self.store()
@@ -107,7 +111,9 @@ class DurableWrites(unittest.TestCase):
         self.check(f"{BIN}/mainstay", "-f", "/run/cib.xml", "config", "backup", "/var/lib/saved", changes="/var/lib/saved.tar.bz2")
         shutil.rmtree("/var/lib/pacemaker")
         self.store()
+        self.store_records()
         self.check(f"{BIN}/mainstay", "config", "restore", "--local", "/var/lib/saved.tar.bz2", changes=f"{STORE}/cib.xml")
+        self.assertEqual(list(Path(STORE).glob("records*")), [])
         self.assertTrue(Path(SECRET).exists())
         self.assertEqual(len(list(Path(STORE).glob("cib-aside-*.xml"))), 1)
 
@@ -153,7 +159,9 @@ class DurableWrites(unittest.TestCase):
         self.store()
         for path in ("/etc/corosync/corosync.conf", "/etc/corosync/authkey", "/etc/mainstay/remote.key", "/var/lib/corosync/ringid_1"):
             put(path, "old")
+        self.store_records()
         self.order("destroy", changes="/etc/corosync/corosync.conf")
+        self.assertEqual(os.listdir(STORE), [])
 
 
 if __name__ == "__main__":

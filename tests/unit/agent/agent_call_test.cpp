@@ -5,7 +5,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <array>
 #include <stdexcept>
+
+#include "core/agent/agent_info.h"
+#include "tests/plugins/abi_of_first_release.h"
 
 namespace {
 
@@ -142,6 +146,29 @@ TEST(AgentCall, FindsDefectsOfATable) {
   table = mainstay_agent_plugin;
   table.parameter_size = 3;
   EXPECT_THAT(defect(table), testing::HasSubstr("malformed"));
+}
+
+/// The next element lies where a newer plugin has its added fields.
+TEST(PluginTable, TheShorterElementsOfAnOlderPluginHaveDefaults) {
+  const std::array<first_release::Parameter, 2> parameters{
+      {{"one", "", "", nullptr, nullptr, 0, false, false, false},
+       {"two", "", "", nullptr, nullptr, 0, false, false, false}}};
+  const std::array<first_release::Action, 2> actions{
+      {{"start", 1, 0, 0, nullptr}, {"stop", 1, 1, 0, nullptr}}};
+  mainstay::agent::abi::Plugin table = mainstay_agent_plugin;
+  table.parameters = reinterpret_cast<const mainstay::agent::Parameter*>(parameters.data());
+  table.parameter_size = sizeof(first_release::Parameter);
+  table.actions = reinterpret_cast<const Action*>(actions.data());
+  table.action_size = sizeof(first_release::Action);
+  table.parameter_count = table.action_count = 2;
+  ASSERT_EQ(defect(table), "");
+  const mainstay::agent::AgentInfo info = mainstay::agent::describe(table);
+  EXPECT_EQ(info.parameters.at(1).name, "two");
+  EXPECT_THAT(info.parameters[0].options, testing::IsEmpty());
+  EXPECT_FALSE(info.parameters[0].secret);
+  EXPECT_EQ(info.actions.at(1).name, "stop");
+  EXPECT_EQ(info.actions[0].description, "");
+  EXPECT_FALSE(info.actions[0].destructive);
 }
 
 }  // namespace
