@@ -22,6 +22,7 @@ from psycopg2.extensions import POLL_OK, POLL_READ
 
 CONNECT_TIMEOUT_S = 1
 COMMIT_TIMEOUT_S = 20
+SILENT_HOST_MS = 3000  # TCP would otherwise notice a host's return only at its next retransmission
 RECONNECT_S = 0.01
 
 
@@ -34,7 +35,7 @@ class Session:
     def __init__(self, address: str) -> None:
         self._address, self._owner = address, hardware_address(address)
         self._connection = psycopg2.connect(host=address, user="writer", dbname="postgres", sslmode="disable", gssencmode="disable",
-                                            keepalives_idle=1, keepalives_interval=1, keepalives_count=COMMIT_TIMEOUT_S, async_=True)
+                                            keepalives_idle=1, keepalives_interval=1, tcp_user_timeout=SILENT_HOST_MS, async_=True)
 
     def close(self) -> None:
         self._connection.close()

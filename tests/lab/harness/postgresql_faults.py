@@ -139,11 +139,13 @@ def wait_until_healed(cluster: PostgresqlCluster, timeout: float = HEALING_S) ->
             primary = cluster.check_health(cluster.nodes)
             for node in cluster.nodes:
                 _check_membership(cluster, node)
-            return primary if is_steady else None
+            if is_steady:
+                return primary
+            time.sleep(max(0, last_problem + steady_seconds - time.monotonic()))
         except LabError as error:
             last_problem = time.monotonic()
             problems.append(error)
-            return None
+        return None
 
     try:
         return poll("the cluster to heal", look, timeout, cluster.poll_interval)

@@ -7,6 +7,7 @@ import random
 import shlex
 import time
 from collections import Counter
+from functools import partial
 
 import pytest
 
@@ -60,20 +61,21 @@ class Run:
         print(f"-- {self.history[-1]}", flush=True)
 
     def _interrupt(self, job, primary, replica):
-        name, strikes_source, delay = self.dice.choice(list(INTERRUPTIONS)), self.dice.random() < 0.4, self.dice.uniform(0, 0.2)
+        name, strikes_source, delay = self.dice.choice(list(INTERRUPTIONS)), self.dice.random() < 0.4, self.dice.uniform(0, 0.15)
         self.history[-1] += f" {job},"
-        node = repairs.begin_rewind(self.cluster, primary) if job == JOBS[0] else repairs.begin_copy(self.cluster, replica)
-        source = self.cluster.primary()
-        time.sleep(delay)
-        is_in_time = repairs.is_repairing(self.cluster, node)
+        begin_job, node = (repairs.begin_rewind, primary) if job == JOBS[0] else (repairs.begin_copy, replica)
+        is_in_time = begin_job(self.cluster, node, delay)
         self.counts[job if is_in_time else "after the job"] += 1
         self.history[-1] += f" which {'runs' if is_in_time else 'has ended'} on {node},"
-        self._strike(name, INTERRUPTIONS[name], source if name == "postmaster killed" or strikes_source and name != "job killed" else node)
+        victim = self.cluster.primary() if name == "postmaster killed" or strikes_source and name != "job killed" else node
+        self._strike(name, INTERRUPTIONS[name], victim, partial(repairs.resume_job, self.cluster, node))
 
-    def _strike(self, name, fault, node):
+    def _strike(self, name, fault, node, resume=lambda: None):
         seconds = self.dice.uniform(*self.dice.choice(DURATIONS))
         self.history[-1] += f" {name} on {node}"
-        if end := fault(self.cluster, node):
+        end = fault(self.cluster, node)
+        resume()
+        if end:
             self.history[-1] += f" for {seconds:.1f} s"
             time.sleep(seconds)
             # The fencing of the node also ends a fault.

@@ -52,14 +52,17 @@ def cut_power(cluster, nodes, marker):
         cluster.lab.bmcs.switch_off(node)
 
 
-def begin_job(cluster, job):
-    """Returns the nodes of each role."""
+def begin_job(cluster, job, seconds):
+    """Returns the primary and the replica after `seconds` of the job, or of plain writes."""
     primary, replica = cluster.primary(), cluster.replicas()[0]
+    if job is None:
+        time.sleep(seconds)
+        return primary, replica
     if job == "rewind":
-        primary, replica = replica, repairs.begin_rewind(cluster, primary)
-    elif job == "copy":
-        repairs.begin_copy(cluster, replica)
-    return {"primary": [primary], "replica": [replica], "both": [primary, replica]}
+        primary, replica = replica, primary
+    is_in_time = (repairs.begin_rewind if job == "rewind" else repairs.begin_copy)(cluster, replica, seconds)
+    print(f"-- the {job} {'is unfinished' if is_in_time else 'has ended'}", flush=True)
+    return primary, replica
 
 
 @pytest.mark.hosts(debs=DEBS)
@@ -74,12 +77,12 @@ def test_no_acknowledged_commit_is_lost(lab, admin, pytestconfig):
         for number, (job, victims) in enumerate(cuts, 1):
             admin.chapter(f"seed {seed}, power cut {number}: {victims}" + (f", during a {job}" if job else ""))
             writers.wait_for_writes(timeout=TIMEOUT_S)
-            roles, marker = begin_job(cluster, job), f"/root/unsynced-{number}"
-            time.sleep(dice.uniform(0, 2))
-            admin.say(f"the note of {roles['replica'][0]}: {cluster.note(roles['replica'][0])}")
-            cut_power(cluster, roles[victims], marker)
+            primary, replica = begin_job(cluster, job, dice.uniform(0, 2))
+            nodes, marker = {"primary": [primary], "replica": [replica], "both": NODES}[victims], f"/root/unsynced-{number}"
+            cut_power(cluster, nodes, marker)
+            repairs.resume_job(cluster, replica)
             wait_until_healed(cluster, TIMEOUT_S)
             writers.wait_for_writes(timeout=TIMEOUT_S)
             admin.say(f"both nodes have all {writers.verify(timeout=TIMEOUT_S / 10)} acknowledged rows")
-            unsynced_losses += sum("written" not in cluster.run(node, f"grep -s . {marker}", check=False).out for node in roles[victims])
+            unsynced_losses += sum("written" not in cluster.run(node, f"grep -s . {marker}", check=False).out for node in nodes)
     admin.claim(unsynced_losses > 0, f"a file without a sync was lost {unsynced_losses} times")
