@@ -4,6 +4,21 @@
 #include "plugins/postgresql/origin.h"
 
 namespace mainstay::postgresql {
+namespace {
+
+/// The other nodes must know this also while the instance is stopped or has not looked at its data.
+bool is_unrecorded(const Site& site) {
+  try {
+    return site.database() && !site.note().is_writable && site.note().repair == Repair::none &&
+           !site.files.has_file("standby.signal") &&
+           judge_data(site.files.inspect(), site.note(), *site.database(), site.self) ==
+               Verdict::unrecorded;
+  } catch (const std::exception&) {
+    return false;
+  }
+}
+
+}  // namespace
 
 void announce(const Site& site, const Condition& condition) {
   if (!condition.keeps_score) {
@@ -15,7 +30,8 @@ void announce(const Site& site, const Condition& condition) {
     return;
   }
   Report report = site.database() ? Report{} : report_data(site);
-  report.phase = condition.phase;
+  report.phase = condition.phase != Phase::primary && is_unrecorded(site) ? Phase::unrecorded
+                                                                          : condition.phase;
   report.address = site.address();
   report.verifier = site.verifier();
   report.access = condition.access;

@@ -20,12 +20,15 @@ bool is_configuration(const Path& name) {
   return std::ranges::count(kExtensions, name.extension()) > 0;
 }
 
-void copy_configuration(const Site& site, const Path& from, const Path& to) {
+/// Copies the files that were changed since that time.
+void copy_configuration(const Site& site, const Path& from, const Path& to,
+                        fs::file_time_type since = fs::file_time_type::min()) {
   agent::CommandLine command{"cp", "--archive", "--remove-destination",
                              "--target-directory=" + to.string(), "--"};
   const std::size_t without_files = command.size();
   for (const Path& entry : contents_of(site, from, false)) {
-    if (is_configuration(entry)) {
+    std::error_code ignored;
+    if (is_configuration(entry) && fs::last_write_time(entry, ignored) >= since) {
       command.push_back(entry);
     }
   }
@@ -55,9 +58,13 @@ void save_configuration(const Site& site, const Data& data) {
   site.files.run({"rm", "-rf", "--", make_aside(site, site.files.pgdata(), kSaved)},
                  agent::time_left(site.context));
   const Path saved = make_aside(site, site.files.pgdata(), kSaved);
-  if (data.system == site.database()->system) {
-    copy_configuration(site, site.files.pgdata(), saved);
-  }
+  // initdb writes the configuration before the first database.
+  std::error_code ignored;
+  copy_configuration(
+      site, site.files.pgdata(), saved,
+      data.system == site.database()->system
+          ? fs::file_time_type::min()
+          : fs::last_write_time(site.files.pgdata() / "base/1/PG_VERSION", ignored) + 1s);
   sync_file_system(site, saved);
 }
 

@@ -7,7 +7,7 @@
 namespace mainstay::postgresql {
 
 /// Saves the configuration and the certificates in the data directory, which a repair overwrites.
-/// Data that is not of this database has none that is worth keeping.
+/// Of another database, it saves only the files that were edited.
 void save_configuration(const Site& site, const Data& data);
 void restore_configuration(const Site& site);
 

@@ -82,8 +82,7 @@ bool Instance::is_active(const Site& site) {
   return ::access(started_file(site).c_str(), F_OK) == 0 || site.server.find();
 }
 
-void Instance::start(Site& site) {
-  site.refresh();
+void Instance::start(const Site& site) {
   agent::detail::replace_file(started_file(site), "");
   launcher_.make_way();
   if (!site.server.find()) {
@@ -302,7 +301,8 @@ Condition Instance::promote(Site& site) {
         !promotion_score(site.database()->set, site.parameters.mode, site.self)) {
       throw Failure("this node may lack acknowledged commits");
     }
-    if (!site.view().obstacle.empty() || condition.phase == Phase::blocked) {
+    if (!site.view().obstacle.empty() || condition.phase == Phase::blocked ||
+        site.peer_in(Phase::unrecorded)) {
       throw Failure(condition.notice);
     }
     return condition.score && site.view().is_durable &&

@@ -19,7 +19,7 @@ class Instance {
   static bool is_active(const Site& site);
 
   /// Launches nothing, because a failover waits for the start of the failed instance.
-  void start(Site& site);
+  void start(const Site& site);
   /// Takes the next step towards a primary or a streaming replica. It throws only if it cannot
   /// determine the role.
   Condition look(Site& site, bool is_urgent = false);

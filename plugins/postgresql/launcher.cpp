@@ -176,7 +176,7 @@ void Launcher::look(Site& site, bool is_urgent, Condition& condition) {
     repair(site, verdict, condition);
     return;
   }
-  condition.phase = verdict == Verdict::unrecorded ? Phase::unrecorded : Phase::blocked;
+  condition.phase = Phase::blocked;
   condition.summary = "blocked";
   if (verdict != Verdict::run) {
     condition.notice = explain(site, verdict, data);

@@ -190,9 +190,16 @@ class PostgresqlAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
     return change(context, [this](Site& site) {
+      site.refresh();
+      if (!site.view().obstacle.empty()) {
+        return ActionResult::misconfigured(site.view().obstacle);
+      }
+      if (site.context.meta("promoted-max") != "1") {
+        return ActionResult::misconfigured(
+            "the resource must be a promotable clone with one promoted instance");
+      }
       instance_.start(site);
-      return site.view().obstacle.empty() ? ActionResult::ok()
-                                          : ActionResult::misconfigured(site.view().obstacle);
+      return ActionResult::ok();
     });
   }
 

@@ -125,8 +125,8 @@ def test_hung_daemon_and_failed_replica(start_postgresql, hung):
 
 def test_promotion_by_hand_requires_adopt(start_postgresql):
     cluster = start_postgresql()
-    cluster.run("node1", f"mainstay property set maintenance-mode=true && {AWAIT_IDLE}")
     record = cluster.record()
+    cluster.run("node1", f"mainstay property set maintenance-mode=true && {AWAIT_IDLE}")
     cluster.stop_by_hand("node1")
     cluster.sql("node2", "SELECT pg_promote(); SET synchronous_commit = local; INSERT INTO written VALUES (1)")
     cluster.mainstay("property set maintenance-mode=false")
@@ -301,7 +301,7 @@ def test_apply_metrics_checks_and_idle_cost(start_postgresql):
     cluster.run("node1", f"{check('node1', 'promoted')} && ! {check('node2', 'promoted')} && {check('node2', 'unpromoted')}")
 
     record = cluster.record()
-    cluster.run("node1", "mainstay config export >c.yaml && sed -i 's/pgdata:/max_lag: 8MB\\n          &/' c.yaml && mainstay apply c.yaml --yes")
+    cluster.run("node1", "mainstay config export >c.yaml && sed -i 's/pgdata:/max_lag: 8MB, &/' c.yaml && mainstay apply c.yaml --yes")
     assert cluster.wait_until_healthy() == "node1" and cluster.record() == record
     assert json.loads(cluster.mainstay("status --json"))["details"]
 

@@ -161,11 +161,13 @@ def test_tls_and_replication_network(lab):
                                      "-out server.crt -addext subjectAltName=DNS:node1,DNS:node2 && echo 'ssl = on' >>postgresql.conf")
         certificate = cluster.run("node1", f"cat {pgdata}/server.crt").out
         cluster.on_each(lambda node: cluster.as_postgres(node, f"mkdir ~/.postgresql && echo '{certificate}' >~/.postgresql/root.crt"))
+        cluster.run("node2", f"install -o postgres /dev/null {pgdata}/own.conf")
         cluster.create_resource(connection_options="sslmode=verify-full", replication_network=f"{SERVICE}.0/24")
         cluster.wait_until_healthy()
         cluster.diverge()
         assert cluster.wait_until_healthy() == "node2"
         assert cluster.sql("node2", "SELECT ssl, client_addr FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)") == f"t|{SERVICE}.1"
+        cluster.run("node2", f"test -f {pgdata}/own.conf")
 
 
 def test_creation_names_what_cannot_work(lab):
@@ -174,7 +176,9 @@ def test_creation_names_what_cannot_work(lab):
     for wrong, message in (("mode=quorum", "sync"), ("max_lag=16", "a size such as"), ("replication_network=node1", "a network such as")):
         refused = cluster.run("node1", f"{create} {wrong} promotable", check=False)
         assert refused.code != 0 and message in refused.out, refused.out
-    cluster.run("node1", "mainstay property set stonith-enabled=false")
+    cluster.run("node1", f"{create} clone")
+    cluster.wait_for_notice("must be a promotable clone")
+    cluster.run("node1", "mainstay resource delete db-clone && mainstay property set stonith-enabled=false")
     assert "requires fencing" in cluster.run("node1", f"{create} promotable --disabled").out
 
 
