@@ -20,7 +20,7 @@ def convert(service, section, guide):
     service.await_redundancy()
     assert (service.primary(), [service.type(node, STARTED).out for node in NODES]) == (primary, before)
     for _ in NODES:
-        service.type(primary, f"mainstay resource move {guide.resource}-clone --promoted")
+        service.type(primary, "mainstay resource move pgsql-clone --promoted")
         service.await_redundancy()
     assert not service.lost()
 
@@ -30,7 +30,7 @@ def test_from_paf_and_back(lab, admin):
     service = Service(lab, admin, PAF)
     service.install()
     service.set_up()
-    convert(service, "Convert to the native agent", replace(POSTGRESQL, address=PAF.address))
+    convert(service, "Convert to the native agent", replace(POSTGRESQL, address=PAF.address, replicates=("synchronous replica of",)))
     for node in NODES:
         service.type(node, "test ! -e /var/lib/postgresql/15/main.mainstay")
     convert(service, "Convert to PAF", PAF)
