@@ -35,6 +35,8 @@ def set_up(lab):
     cluster.boot()
     cluster.create_databases()
     cluster.on_each(lambda node: cluster.configure(node, "shared_buffers = 16MB"))
+    # The first run of a fence agent takes an emulated processor longer than `stonith create` waits for metadata.
+    cluster.run(NODES[0], "fence_ipmilan -o metadata", timeout=TIMEOUT_S)
     cluster.create_cluster("totem token=8000")
     cluster.mainstay("resource op defaults update timeout=120s")
     # The agent must make its own files durable, so this is the last sync.
