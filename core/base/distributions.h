@@ -53,7 +53,8 @@ inline constexpr const char* kMysqlSocket = "/var/run/mysqld/mysqld.sock";
 inline constexpr std::array kRedisConfigs = {"/etc/redis.conf", "/etc/redis/redis.conf"};
 
 /// Formats with the major version: Debian, the PostgreSQL project's RPMs, and Enterprise Linux.
-inline constexpr std::array kPostgresqlPrograms = {"/usr/lib/postgresql/{}/bin", "/usr/pgsql-{}/bin", "/usr/bin"};
+inline constexpr std::array kPostgresqlPrograms = {"/usr/lib/postgresql/{}/bin",
+                                                   "/usr/pgsql-{}/bin", "/usr/bin"};
 /// Debian keeps the configuration of each database in MAJOR/NAME below this directory, and its log
 /// in postgresql-MAJOR-NAME.log in the next one.
 inline constexpr const char* kPostgresqlConfigurations = "/etc/postgresql";

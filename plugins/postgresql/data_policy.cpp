@@ -8,6 +8,25 @@
 #include "core/base/format.h"
 
 namespace mainstay::postgresql {
+namespace {
+
+/// For data of this database that the note describes.
+Verdict judge_known_data(const Data& data, const Note& note, const Database& database,
+                         const std::string& self) {
+  if (note.is_behind || data.checkpoint < note.checkpoint ||
+      (data.has_label && !note.accepts_label)) {
+    return Verdict::restored;
+  }
+  if (!data.is_standby && !note.is_writable && database.set.primary != self) {
+    return Verdict::unrecorded;
+  }
+  if (std::ranges::count(database.promotions, note.entered(data.newest)) == 0) {
+    return Verdict::copy_and_keep;
+  }
+  return note.repair == Repair::rewind_due ? Verdict::rewind : Verdict::run;
+}
+
+}  // namespace
 
 FirstPrimary first_primary(const std::map<std::string, Report>& reports) {
   const auto nodes_with = [&reports](Contents contents) {
@@ -75,17 +94,7 @@ Verdict judge_data(const Data& data, const Note& note, const Database& database,
   if (!is_known) {
     return data.is_standby ? Verdict::run : Verdict::used_elsewhere;
   }
-  if (note.is_behind || data.checkpoint < note.checkpoint ||
-      (data.has_label && !note.accepts_label)) {
-    return Verdict::restored;
-  }
-  if (!data.is_standby && !note.is_writable && database.set.primary != self) {
-    return Verdict::unrecorded;
-  }
-  if (std::ranges::count(database.promotions, note.entered(data.newest)) == 0) {
-    return Verdict::copy_and_keep;
-  }
-  return note.repair == Repair::rewind_due ? Verdict::rewind : Verdict::run;
+  return judge_known_data(data, note, database, self);
 }
 
 Database with_promotion(Database database, SynchronousSet set, const std::string& entered,

@@ -107,6 +107,9 @@ struct Note {
   const std::string& entered(Timeline newest) const {
     return newest > timeline_before ? promotion : previous;
   }
+  /// Whether this node has written the timeline that its control file names. After an interrupted
+  /// promotion, that file can name an older timeline than the WAL has.
+  bool has_written(Timeline timeline) const { return was_primary && timeline > timeline_before; }
   /// Call this before the data can enter the promotion `id`.
   void may_enter(const std::string& id, Timeline newest) {
     if (id != promotion) {

@@ -65,6 +65,22 @@ void set_score(const Site& site, Condition& condition) {
   }
 }
 
+std::string summary_of(const Site& site, Phase phase, bool is_streaming) {
+  const SynchronousSet& set = site.database()->set;
+  if (phase == Phase::streaming) {
+    const bool is_synchronous = set.is_synchronous && set.members.contains(site.self);
+    return formatted("{} replica of {}", is_synchronous ? "synchronous" : "asynchronous",
+                     set.primary);
+  }
+  if (phase == Phase::starting) {
+    return "replaying its WAL";
+  }
+  if (is_streaming) {
+    return "catching up with " + set.primary;
+  }
+  return site.running_primary() ? "connecting to " + set.primary : "waiting for a primary";
+}
+
 std::string without_primary(const Site& site) {
   const Nodes& members = site.database()->set.members;
   const bool has_member = std::ranges::any_of(site.peers(), [&](const auto& each) {
@@ -243,16 +259,7 @@ void Follower::look(Site& site, Session& session, Condition& condition) {
                : lag_;
     condition.lag = lag_;
   }
-  const std::string& primary = site.database()->set.primary;
-  const char* const kind =
-      site.database()->set.is_synchronous && site.database()->set.members.contains(site.self)
-          ? "synchronous"
-          : "asynchronous";
-  condition.summary = *is_proven_              ? formatted("{} replica of {}", kind, primary)
-                      : replay.is_streaming    ? "catching up with " + primary
-                      : !is_ready              ? "replaying its WAL"
-                      : site.running_primary() ? "connecting to " + primary
-                                               : "waiting for a primary";
+  condition.summary = summary_of(site, condition.phase, replay.is_streaming);
   if (site.may_act()) {
     condition.is_busy = true;
     advance(site, session, replay, condition);

@@ -158,7 +158,7 @@ std::optional<Path> Installation::config_file() const {
   for (const auto& version :
        fs::directory_iterator(distributions::kPostgresqlConfigurations, ignored)) {
     for (const auto& cluster : fs::directory_iterator(version, ignored)) {
-      const Path file = cluster.path() / "postgresql.conf";
+      Path file = cluster.path() / "postgresql.conf";
       const Path data = may_access(file, R_OK)
                             ? assignments_in(read_text(file).value_or(""))["data_directory"]
                             : "";

@@ -63,8 +63,9 @@ void launch(Site& site, const Data& data) {
   } else {
     const std::optional<bool> is_diverged = has_diverged(site, data);
     const bool is_decided = data.is_closed && is_diverged.has_value();
-    options.is_pinned =
-        data.has_crashed || (site.note().was_primary && !is_decided) || is_diverged.value_or(false);
+    options.is_pinned = data.has_crashed ||
+                        (site.note().has_written(data.timeline) && !is_decided) ||
+                        is_diverged.value_or(false);
   }
   site.files.disable_distribution_start();
   site.files.own_lost_and_found();

@@ -38,7 +38,7 @@ void note_origin(Site& site, const Database& database, const Data& data) {
   site.change_note([&](Note& note) {
     note = {.epoch = database.epoch,
             .is_writable = !data.is_standby,
-            .was_primary = !data.is_standby || note.was_primary,
+            .was_primary = !data.is_standby || note.has_written(data.timeline),
             .accepts_label = true};
     note.has_entered(database.promotions.back());
   });
@@ -74,7 +74,8 @@ Report report_data(const Site& site) {
           .system = data.system,
           .timeline = data.timeline,
           .position = data.end_of_wal,
-          .was_primary = !is_incomplete && (!data.is_standby || site.note().was_primary)};
+          .was_primary =
+              !is_incomplete && (!data.is_standby || site.note().has_written(data.timeline))};
 }
 
 void begin_database(Site& site, Condition& condition) {

@@ -100,7 +100,9 @@ void repair_data(Site& site) {
   }
   bool keeps_data = verdict == Verdict::copy_and_keep || !database.set.is_synchronous;
   try {
-    if (data.system == database.system && site.is_known() && !site.note().is_incomplete()) {
+    // The WAL of data that is kept may belong to a timeline whose number the primary also uses.
+    if (verdict != Verdict::copy_and_keep && data.system == database.system &&
+        !site.note().is_incomplete()) {
       archive_remaining_wal(site);
     }
   } catch (const Failure& failure) {

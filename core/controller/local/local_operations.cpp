@@ -379,7 +379,7 @@ std::vector<Effect> LocalOperations::changed(const std::string& resource, TimePo
       most_frequent->first.operation != "monitor") {
     effects.emplace_back(EndWatch{resource});
   } else if (Recurring& entry = recurring_.at(most_frequent->second); entry.running != 0) {
-    entry.hinted = true;  // it may have looked before the change
+    entry.hinted = true;        // it may have looked before the change
   } else if (entry.reported) {  // Otherwise it is not to begin yet.
     follow_hint(entry, now, effects);
   }

@@ -125,7 +125,8 @@ class PostgresqlCluster(PostgresqlServers):
         """Crashes the primary after it has created the table `diverged` and run the statements, which no replica receives."""
         primary = self.primary()
         senders = self.sql(primary, "SELECT pid FROM pg_stat_replication").replace("\n", " ")
-        commands = " ".join(f"-c {shlex.quote(each)}" for each in ("SET synchronous_commit = local", "CREATE TABLE diverged ()", *statements))
+        statements = ("SET synchronous_commit = local", "CREATE TABLE diverged ()", *statements)
+        commands = " ".join(f"-c {shlex.quote(each)}" for each in statements)
         self.as_postgres(primary, f"kill -STOP {senders} && psql -Xq {commands} && kill -KILL $(head -1 $PGDATA/postmaster.pid) {senders}")
         poll("a failover", lambda: self.primary() != primary, self.timeout, self.poll_interval)
 

@@ -2,9 +2,11 @@
 """Situations in which ocf:mainstay:postgresql must wait, refuse or keep data, and the cluster's commands around it."""
 
 import json
+import re
 
 import pytest
 
+from harness import web_cluster
 from harness.postgresql_cluster import DEBS, NOTE, PostgresqlCluster
 from harness.postgresql_layouts import DEBIAN
 from harness.postgresql_writers import PostgresqlWriters
@@ -313,3 +315,17 @@ def test_apply_metrics_checks_and_idle_cost(start_postgresql):
         backend = cluster.sql("node2", "SELECT max(pid) FROM pg_stat_activity WHERE application_name = 'mainstay'")
         cluster.wait_for_sql("node2", f"SELECT count(*) FROM pg_stat_activity WHERE pid = {backend}", "0")
     cluster.on_each(lambda node: cluster.run(node, "test ! -e /var/tmp/ran"))
+
+
+def test_commands_through_the_rest_api_and_the_scope_of_the_server(start_postgresql, admin):
+    cluster = start_postgresql()
+    web_cluster.add_user(admin, "reader", "read xpath /cib")
+    web_cluster.add_user(admin, "writer", "write xpath /cib")
+    words = ["resource", "action", "db", "reinit", "--node", "node2", "--yes"]
+    assert web_cluster.request(admin, "reader", "/commands", words)[0] == 403
+    assert web_cluster.request(admin, "writer", "/commands", words)[0] == 200
+    cluster.wait_for_command("node2", f"test -f {PGDATA}.mainstay/kept-*/PG_VERSION && grep -q repair=none {NOTE}")
+    cluster.wait_until_healthy()
+    shown = cluster.run("node1", f"cd /proc/$(head -1 {PGDATA}/postmaster.pid) && cat cgroup limits").out
+    assert "/mainstay-postgresql-db-" in shown and re.search(r"Max open files +(65536|(\d+) +\2) ", shown)  # or the hard limit
+    cluster.run("node1", "! journalctl -q | grep SCRAM-SHA && ! mainstay cib | grep SCRAM && ! mainstay status --full --json | grep SCRAM")

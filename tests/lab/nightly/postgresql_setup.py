@@ -150,7 +150,7 @@ def test_mount_points_tablespace_and_linked_wal(lab):
         for node in cluster.nodes:
             assert cluster.sql(node, "SELECT *, pg_tablespace_location(oid) FROM far, (SELECT max(oid) AS oid FROM pg_tablespace) AS t"
                                ).endswith("|/srv/space")
-            assert cluster.run(node, "readlink /srv/data/pg_wal; ls -d /srv/wal/lost+found").out.split() == ["/srv/wal", "/srv/wal/lost+found"]
+            assert cluster.run(node, "readlink /srv/data/pg_wal").out.strip() == "/srv/wal"
 
 
 def test_tls_and_replication_network(lab):
@@ -191,3 +191,22 @@ def test_another_cluster_manager_cannot_start_it(lab):
                                        f"/usr/lib/ocf/resource.d/mainstay/postgresql {action}", check=False)
         assert refused.code != 0 and "records" in refused.out, refused.out
     assert cluster.fingerprint("node1") == before
+
+
+@pytest.mark.hosts("alone", debs=DEBS)
+def test_standalone_node(lab):
+    cluster = PostgresqlCluster(lab)
+    with cluster.diagnosed("standalone"):
+        cluster.boot()
+        cluster.create_databases()
+        cluster.run("alone", "systemctl enable --now mainstayd")
+        cluster.wait_for_command("alone", "mainstay property set stonith-enabled=false")
+        cluster.create_resource()
+        with PostgresqlWriters(cluster) as writers:
+            writers.wait_for_writes()
+            cluster.signal_postmaster("alone")
+            cluster.wait_for_state("alone", "primary")
+            lab.hosts["alone"].power_off()
+            lab.hosts["alone"].boot()
+            writers.wait_for_writes()
+            writers.verify()

@@ -52,7 +52,7 @@ def test_list_changes_on_an_idle_primary(start_postgresql):
         begin = cluster.sql("node1", "SELECT pg_current_wal_lsn()")
         cluster.sql("node1", f"INSERT INTO written VALUES ({frozen[-1]})")
         assert cluster.members() == {"node1", other}
-        assert "mainstay" in cluster.as_postgres("node1", f"pg_waldump -p $PGDATA/pg_wal -t 2 -r LogicalMessage -s {begin}", check=False).out
+        cluster.as_postgres("node1", f"pg_waldump -p $PGDATA/pg_wal -t 2 -r LogicalMessage -s {begin} | grep mainstay")
         cluster.run(frozen, f"kill -CONT {receiver}")
         cluster.wait_until_healthy()
         assert cluster.sql("node1", SENDERS) == f"mainstay_ha_{frozen}:1 mainstay_ha_{other}:2"
@@ -86,7 +86,8 @@ def test_overridden_settings(start_postgresql):
     cluster.sql("node1", "ALTER SYSTEM RESET ALL; ALTER SYSTEM SET restart_after_crash = on; SELECT pg_reload_conf()")
     cluster.run("node2", f"echo 'host all all 10.1.1.1/32 reject' >>{DEBIAN.config_directory}/pg_hba.conf")
     cluster.wait_for_notice("pg_hba.conf has other rules on node2")
-    assert cluster.sql("node1", "SHOW restart_after_crash; SHOW wal_log_hints; SHOW recovery_init_sync_method").split() == ["off", "on", "syncfs"]
+    shown = cluster.sql("node1", "SHOW restart_after_crash; SHOW wal_log_hints; SHOW recovery_init_sync_method")
+    assert shown.split() == ["off", "on", "syncfs"]
 
 
 def test_unreplayed_wal_survives_a_restart_and_a_promotion(start_postgresql):
@@ -101,6 +102,21 @@ def test_unreplayed_wal_survives_a_restart_and_a_promotion(start_postgresql):
     cluster.wait_for_notice("cannot use .*reinit --node node1")
     cluster.wait_for_state("node2", "primary")
     assert cluster.sql("node2", "SELECT count(*) FROM written") == "1000000"
+
+
+def test_interrupted_promotion_keeps_the_wal_of_a_recent_timeline(start_postgresql):
+    """A standby's control file names the old timeline until the server writes a buffer."""
+    cluster = start_postgresql()
+    cluster.mainstay("resource move db-clone node2 --promoted")
+    cluster.wait_until_healthy()
+    cluster.run("node1", f"kill -STOP {process(cluster, 'node1', 'startup')}")
+    cluster.sql("node2", "INSERT INTO written VALUES (1)")
+    cluster.signal_postmaster("node2")
+    cluster.wait_for_command("node1", f"test -e {DEBIAN.pgdata}/promote")
+    for host in cluster.lab.hosts.values():
+        host.power_off()
+    cluster.lab.boot_all()
+    assert cluster.sql(cluster.wait_until_healthy(), "SELECT n FROM written") == "1"
 
 
 def test_limits_can_be_raised_and_lowered(start_postgresql):
