@@ -119,7 +119,7 @@ def mount_small_disks(cluster: PostgresqlCluster) -> None:
         cluster.mount_small_disks(16, directory)
 
 
-def wait_until_healed(cluster: PostgresqlCluster, timeout: float = HEALING_S) -> str:
+def wait_until_healed(cluster: PostgresqlCluster, timeout: float = HEALING_S, fencing_seconds: float = FENCING_S) -> str:
     """Returns the primary. It only restores the power of hosts that stay off, as two nodes do if they fence each other at once.
 
     corosync may react to a short fault after its end, so the health must outlast its timeouts."""
@@ -133,7 +133,7 @@ def wait_until_healed(cluster: PostgresqlCluster, timeout: float = HEALING_S) ->
         for node in cluster.nodes:
             if cluster.lab.bmcs.is_on(node):
                 last_on[node] = time.monotonic()
-            elif time.monotonic() > last_on[node] + FENCING_S:
+            elif time.monotonic() > last_on[node] + fencing_seconds:
                 cluster.lab.bmcs.switch_on(node)
         try:
             primary = cluster.check_health(cluster.nodes)

@@ -14,6 +14,8 @@ from harness.virtual_host import VirtualHost
 
 NODES = ("node1", "node2")
 TIMEOUT_S = 600  # The processors are emulated.
+# A BMC does not respond while its machine boots. The survivor must therefore fence a machine before the lab restores its power.
+FENCING_S = 180
 # The job that runs, and the nodes that lose their power. The replica is the node with the job.
 CUTS = ((None, "primary"), (None, "primary"), (None, "replica"), (None, "both"), (None, "both"),
         ("rewind", "replica"), ("rewind", "both"), ("copy", "replica"), ("copy", "both"), ("copy", "primary"))
@@ -83,7 +85,9 @@ def test_no_acknowledged_commit_is_lost(lab, admin, pytestconfig):
             nodes, marker = {"primary": [primary], "replica": [replica], "both": NODES}[victims], f"/root/unsynced-{number}"
             cut_power(cluster, nodes, marker)
             repairs.resume_job(cluster, replica)
-            wait_until_healed(cluster, TIMEOUT_S)
+            if victims == "both":
+                cluster.on_each(lab.bmcs.switch_on)
+            wait_until_healed(cluster, TIMEOUT_S, FENCING_S)
             writers.wait_for_writes(timeout=TIMEOUT_S)
             admin.say(f"both nodes have all {writers.verify(timeout=TIMEOUT_S / 10)} acknowledged rows")
             unsynced_losses += sum("written" not in cluster.run(node, f"grep -s . {marker}", check=False).out for node in nodes)
