@@ -283,7 +283,8 @@ Condition Instance::look(Site& site, bool is_urgent) {
     condition.notice = error.what();
   }
   running_.upkeep.add_to(condition);
-  if (condition.notice.empty() && condition.phase != Phase::primary) {
+  // A running server only waits for a fencing, which the cluster reports itself.
+  if (condition.notice.empty() && !postmaster) {
     condition.notice = inaction(site);
   }
   return condition;
