@@ -123,7 +123,8 @@ TEST_F(RecordingAgent, RunsACommandOnlyWithItsArgumentsAndAConfirmation) {
   EXPECT_THAT(succeed("resource action", "write 'value=one two' --yes --node node1"),
               HasSubstr("timeout=90000"));
   EXPECT_THAT(succeed("resource record"), HasSubstr("\nvalue=one two\n"));
-  EXPECT_THAT(daemon_.log(), ContainsRegex("audit .*begin the action write of " + id_ + ". result=done"));
+  EXPECT_THAT(daemon_.log(),
+              ContainsRegex("audit .*begin the action write of " + id_ + ". result=done"));
 }
 
 TEST_F(RecordingAgent, WritesOnlyTheVersionThatItHasRead) {

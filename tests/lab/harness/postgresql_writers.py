@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Clients that commit numbered rows through the address and directly on each server, and the checks of their acknowledgements."""
 
+import contextlib
 import importlib.util
 import time
+from functools import partial
 from typing import Iterable
 
 from . import postgresql_oracle as oracle
@@ -88,11 +90,17 @@ class PostgresqlWriters:
             raise LabError("no commit was acknowledged")
         for node in self._servers.nodes if nodes is None else nodes:
             try:
-                poll(f"all rows on {node}", lambda node=node: not self.lost(node, commits), timeout, 0.1)
+                poll(f"all rows on {node}", partial(self._has_all, node, commits), timeout, 0.1)
             except LabError:
                 if missing := self.lost(node, commits):
                     raise LabError(f"{node} lacks {len(missing)} acknowledged rows, from {missing[0]} to {missing[-1]}") from None
         return len(commits)
+
+    def _has_all(self, node: str, commits: list[Commit]) -> bool:
+        """The server may still be starting."""
+        with contextlib.suppress(LabError):
+            return not self.lost(node, commits)
+        return False
 
     def _read_log(self) -> list[Commit]:
         """Returns the new commits."""
