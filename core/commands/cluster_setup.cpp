@@ -187,10 +187,14 @@ int setup(const Invocation& invocation) {
   const auto text = corosync_conf::render_corosync_conf(*conf);
   auto sections = text ? ConfSection::parse(*text) : text.error();
   Status put = sections ? Status(Done{}) : sections.error();
-  if (put && invocation.has("profile")) {
-    put = corosync_conf::put_profile(*sections, invocation.value_of("profile"));
-  }
   put = put ? put_requested_options(*sections, more_links, parts) : put;
+  if (put && invocation.has("profile")) {
+    // The requested timeouts have precedence over those of the profile.
+    put = corosync_conf::put_profile(*sections, invocation.value_of("profile"));
+    for (const corosync_conf::KeywordArgs& part : parts) {
+      put = put && part.keyword == "totem" ? put_options(*sections, "totem", part.args) : put;
+    }
+  }
   if (!put) {
     return print_error(put.error());
   }

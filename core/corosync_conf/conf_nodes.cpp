@@ -87,14 +87,6 @@ Result<int> link_number(const std::string& word) {
              : fail(Errc::invalid_input, "'" + word + "' is not a valid link number, use 0 to 7");
 }
 
-Status check_links(const ConfSection& conf) {
-  const std::string transport = conf.at("totem").value_of("transport");
-  return transport.empty() || transport == "knet"
-             ? Status(Done{})
-             : fail(Errc::unsupported, "Cluster is using " + transport +
-                                           " transport which does not support more than one link");
-}
-
 /// Another node that has the address on any link. `given` has the addresses that are being added.
 std::string other_owner(const ConfSection& conf, int link, const Options& given,
                         const std::string& node, const std::string& address) {
@@ -137,20 +129,6 @@ Status put_addresses(ConfSection& conf, int link, const Options& addresses) {
     node->set(address_key(link), address);
   }
   return Done{};
-}
-
-void put_link_options(ConfSection& conf, int link, const Options& options) {
-  if (options.empty()) {
-    return;
-  }
-  ConfSection* interface = interface_of(conf, link);
-  if (interface == nullptr) {
-    interface = &conf.section("totem").add_section("interface");
-    interface->set("linknumber", std::to_string(link));
-  }
-  for (const auto& [name, value] : options) {
-    interface->set(link_key(name), value);
-  }
 }
 
 struct LinkArgs {
@@ -226,6 +204,28 @@ Options link_options(const ConfSection& conf, int link) {
   return options;
 }
 
+void put_link_options(ConfSection& conf, int link, const Options& options) {
+  if (options.empty()) {
+    return;
+  }
+  ConfSection* interface = interface_of(conf, link);
+  if (interface == nullptr) {
+    interface = &conf.section("totem").add_section("interface");
+    interface->set("linknumber", std::to_string(link));
+  }
+  for (const auto& [name, value] : options) {
+    interface->set(link_key(name), value);
+  }
+}
+
+Status check_links(const ConfSection& conf) {
+  const std::string transport = conf.at("totem").value_of("transport");
+  return transport.empty() || transport == "knet"
+             ? Status(Done{})
+             : fail(Errc::unsupported, "Cluster is using " + transport +
+                                           " transport which does not support more than one link");
+}
+
 Status add_link(ConfSection& conf, const Strings& args) {
   if (Status fits = check_links(conf); !fits) {
     return fits;
@@ -267,6 +267,7 @@ Status add_link(ConfSection& conf, const Strings& args) {
     return put;
   }
   put_link_options(conf, number, link->options);
+  settle_pings(conf);
   return Done{};
 }
 
@@ -318,6 +319,7 @@ Status remove_links(ConfSection& conf, const Strings& links) {
       }
     }
   }
+  settle_pings(conf);
   return Done{};
 }
 

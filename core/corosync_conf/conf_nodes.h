@@ -26,6 +26,10 @@ std::string first_address(const ConfSection& node);
 std::vector<int> links_of(const ConfSection& conf);
 Options addresses_at(const ConfSection& conf, int link);
 Options link_options(const ConfSection& conf, int link);
+/// An empty value removes the option.
+void put_link_options(ConfSection& conf, int link, const Options& options);
+/// Errors: the transport is not knet, and so has only one link.
+Status check_links(const ConfSection& conf);
 
 /// `args`: "NODE=ADDRESS… [options NAME=VALUE…]". Errors: a node without an address or that is not
 /// there, an address that is taken, an unknown option.

@@ -15,6 +15,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/corosync_conf/conf_nodes.h"
+#include "core/corosync_conf/conf_profile.h"
 #include "core/corosync_conf/corosync_conf_line.h"
 #include "core/operations/cluster_checks.h"
 #include "core/operations/host_checks.h"
@@ -49,11 +50,13 @@ struct CheckScope {
   bool needs_secret = false;
   bool acts_alone = false;    ///< see check_start_at_boot()
   std::string unprobed = {};  ///< why the ports are not probed
+  bool has_unsuitable_pings = false;
 };
 
 void add_configured_links(CheckScope& scope, corosync_conf::ConfSection conf) {
   scope.acts_alone = conf.section("quorum").value_of("two_node") == "1" &&
                      conf.section("quorum").value_of("wait_for_all") == "0";
+  scope.has_unsuitable_pings = !corosync_conf::links_with_unsuitable_pings(conf).empty();
   const corosync_conf::ConfSection& totem = conf.section("totem");
   scope.is_knet = cib::is_one_of(totem.value_of("transport"), {"", "knet"});
   scope.needs_key = !cib::is_one_of(totem.value_of("crypto_hash"), {"", "none"}) ||
@@ -246,6 +249,12 @@ Strings check_hosts(CheckReport& report, CheckScope scope, Way way) {
   const auto own = std::ranges::find_if(scope.members, is_this_host);
   report.add(operations::check_corosync_files(hosts, own == scope.members.end() ? "" : *own,
                                               scope.needs_key));
+  if (scope.has_unsuitable_pings) {
+    report.add({{Check::corosync, operations::Severity::notice, "",
+                 "the ping timers of corosync's links do not suit the fast profile, so one lost "
+                 "packet or the failure of one link can get a node fenced",
+                 "Run: mainstay cluster profile fast"}});
+  }
   if (scope.needs_secret) {
     report.add(operations::check_remote_secret(hosts, own == scope.members.end() ? "" : *own));
   }

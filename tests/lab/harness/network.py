@@ -88,6 +88,12 @@ class Network:
         bridge = ("master", self._wires[interface][0]) if forwards else ("nomaster",)
         self._ip(self.switch, "link", "set", self._port(host, interface), *bridge)
 
+    def drop_packets_for(self, host, interface, seconds):
+        """One process makes both changes, because the start of a second would prolong a short outage."""
+        port = self._port(host, interface)
+        call("sh", "-c", f"(echo link set {port} nomaster; sleep {seconds:.2f}; echo link set {port} master {self._wires[interface][0]}) | "
+                         f"ip -n {self.switch} -batch -")
+
     def down(self):
         remove_namespaces(self.lab_name)
 

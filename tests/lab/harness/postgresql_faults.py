@@ -104,6 +104,9 @@ FAULTS: dict[str, Fault] = {
     "database disk full": partial(_fill, (DATABASE_DISK,)),
     "system disk full": partial(_fill, SYSTEM_DISKS),
 }
+# After any other fault, a fencing is an error.
+CAUSES_OF_FENCING = {*(kind.name for kind in KINDS if kind.cuts), "mainstayd paused", "mainstay-corosync paused", "power lost",
+                     "all power lost", "heartbeat network drops packets"}
 # These also strike during a rewind or a copy.
 INTERRUPTIONS: dict[str, Fault] = {
     "job killed": partial(_signal, JOB, "KILL"),

@@ -12,6 +12,7 @@ PACKAGES = f"{ROOT}/out/lab/packages"
 VOTES = "corosync-quorumtool"
 # knet multiplies the ping timeout of a new link by a factor that shrinks every second. It reports neither the factor nor its end.
 KNET_BACKOFF = 12
+EARLIER_PROFILE = "ping timers .* do not suit the fast profile"
 PING_TIMEOUTS = "corosync-cmapctl | grep 'runtime.*knet_ping_timeout'"
 
 
@@ -104,12 +105,30 @@ def test_second_link_protects_after_a_change_of_the_token(lab, admin):
 
     admin.chapter("The other ways to change the token")
     admin.type_until("node1", "ssh node2 true")
+    admin.type("node1", "mainstay cluster profile default")
+    expect_ping_timeout(admin, 1500)
     admin.type("node1", "mainstay cluster config update totem token=8000 consensus= crypto hash=sha512")
     expect_ping_timeout(admin, 4000)
     admin.type("node1", "sed -i 's/token: 8000/token: 2000/' /etc/corosync/corosync.conf && mainstay cluster sync")
     admin.type("node1", "mainstay cluster reload corosync")
     expect_ping_timeout(admin, 1000)
     admin.type("node1", "mainstay resource disable D --wait=60 && mainstay status", expect=r"Online: \[ node1 node2 \]")
+
+
+@pytest.mark.parametrize("node_count", [2, 3])
+def test_fast_profile_survives_short_outages_of_its_only_link(lab, admin):
+    nodes = list(lab.hosts)
+    lab.boot_all()
+    admin.type("node1", f"mainstay cluster setup demo {' '.join(nodes)} --start --wait=60")
+    admin.configure_fencing(nodes)
+    admin.type("node1", "mainstay cluster config update totem token=500 && mainstay check", code=None, expect=EARLIER_PROFILE)
+    admin.type("node1", "mainstay cluster profile fast && mainstay check", code=None, reject=EARLIER_PROFILE)
+    time.sleep(KNET_BACKOFF)
+    for _ in range(10):
+        lab.network.drop_packets_for("node2", "eth0", 0.15 * len(nodes) - 0.1)
+        time.sleep(1.53)  # no multiple of knet's period
+    admin.type("node1", "journalctl -u corosync", reject="A processor failed|link: 0 is down")
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
 
 
 def test_corosync_does_not_halt_below_mainstayd(lab, admin):

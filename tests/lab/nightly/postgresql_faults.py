@@ -15,7 +15,7 @@ from harness import postgresql_repairs as repairs
 from harness.errors import LabError
 from harness.network import SERVICE
 from harness.postgresql_cluster import DEBS, PostgresqlCluster
-from harness.postgresql_faults import COMMANDS, FAULTS, INTERRUPTIONS, mount_small_disks, wait_until_healed
+from harness.postgresql_faults import CAUSES_OF_FENCING, COMMANDS, FAULTS, INTERRUPTIONS, mount_small_disks, wait_until_healed
 from harness.postgresql_writers import PostgresqlWriters
 
 # The number of nodes, the options of the cluster, and the parameters of the resource.
@@ -49,7 +49,7 @@ class Run:
         primary, replica = cluster.primary(), self.dice.choice(cluster.replicas())
         self.history.append(f"{time.strftime('%T')} fault {len(self.history) + 1}, primary {primary}:")
         if name in JOBS:
-            self._interrupt(name, primary, replica)
+            name = self._interrupt(name, primary, replica)
         else:
             self._strike(name, {**FAULTS, **COMMANDS}[name], self.dice.choice((primary, replica)))
         wait_until_healed(cluster)
@@ -59,8 +59,10 @@ class Run:
         self.history[-1] += (f"; healthy after {time.monotonic() - begin:.1f} s, {self.writers.longest_gap(begin):.1f} s without writes" +
                              "".join(f", {node} was powered off" for node in powered_off))
         print(f"-- {self.history[-1]}", flush=True)
+        assert not powered_off or name in CAUSES_OF_FENCING, "a node was fenced without a cause"
 
     def _interrupt(self, job, primary, replica):
+        """Returns the name of the fault."""
         name, strikes_source, delay = self.dice.choice(list(INTERRUPTIONS)), self.dice.random() < 0.4, self.dice.uniform(0, 0.15)
         self.history[-1] += f" {job},"
         begin_job, node = (repairs.begin_rewind, primary) if job == JOBS[0] else (repairs.begin_copy, replica)
@@ -69,6 +71,7 @@ class Run:
         self.history[-1] += f" which {'runs' if is_in_time else 'has ended'} on {node},"
         victim = self.cluster.primary() if name == "postmaster killed" or strikes_source and name != "job killed" else node
         self._strike(name, INTERRUPTIONS[name], victim, partial(repairs.resume_job, self.cluster, node))
+        return name
 
     def _strike(self, name, fault, node, resume=lambda: None):
         seconds = self.dice.uniform(*self.dice.choice(DURATIONS))
