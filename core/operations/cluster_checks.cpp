@@ -33,10 +33,8 @@ Strings units_of(const model::AgentName& agent) {
   if (is_unit(agent) || agent.standard == "lsb") {
     units.push_back(agent.type);
   }
-  // The native agent for PostgreSQL starts the same server as the script.
-  const std::string script = agent.type == "postgresql" ? "pgsql" : agent.type;
   for (const auto& [type, unit] : distributions::kUnitsOfAgents) {
-    if (agent.standard == "ocf" && script == type) {
+    if (agent.standard == "ocf" && agent.type == type) {
       units.emplace_back(unit);
     }
   }
