@@ -2,6 +2,7 @@
 // The command line: made of the commands as values, read, and carried out.
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <filesystem>
 #include <iterator>
 #include <span>
@@ -328,6 +329,11 @@ int run_command_line(int argc, char** argv) {
   choice.invocation.may_begin_cib_file = choice.command->run.supports_dry_run;
   if (const std::string wrong = wait_error(choice.invocation); !wrong.empty()) {
     return print_usage_error(wrong);
+  }
+  if (!choice.invocation.socket.empty()) {
+    // Agents that this program runs read their records from the same daemon.
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
+    ::setenv("MAINSTAY_SOCKET", choice.invocation.socket.c_str(), 1);
   }
   const int exit_code = run(choice);
   update_pcsd_files(choice);
