@@ -24,7 +24,7 @@ set(gate night_safety night_runtime_guarantees night_runtime_rules night_fencing
 
 # These depend on timing, or need both processor cores, as emulated machines do.
 set(alone "fast_failover|switchover_benchmark|nfs|shell_agents|script_events|watchdog|power_cuts|ordinary_life|remote_connections|soak"
-  "postgresql_benchmark|postgresql_power_cuts|virtual_machines|fault_injection_.*|generated_parity_.*|first_month_drbd|storage_.*")
+  "postgresql_benchmark|postgresql_power_cuts|postgresql_watchdog|virtual_machines|fault_injection_.*|generated_parity_.*|first_month_drbd|storage_.*")
 list(JOIN alone "|" alone)
 
 # The random tests: their minutes, the step between their seeds, and the size of one run.

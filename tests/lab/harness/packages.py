@@ -34,6 +34,11 @@ def install(host, names, folder):
     host.run(f"DEBIAN_FRONTEND=noninteractive {' '.join(INSTALL)} --no-download {' '.join(names)}", timeout=1200)
 
 
+def copy_in(host, debs):
+    """Returns the paths in the host."""
+    return [shutil.copy(deb, f"{host.root}/root").removeprefix(host.root) for deb in debs]
+
+
 def unpack(host, names, folder):
     """Only the files of these packages, before the boot. Their dependencies and conflicts are ignored."""
     os.makedirs(folder, exist_ok=True)

@@ -53,7 +53,7 @@ def test_stale_lone_node_waits_for_its_peer(start_postgresql):
 
 def test_adopt_on_a_lone_node_keeps_the_data_of_its_peer(start_postgresql):
     """Both nodes reach timeline 3 without knowing of each other, which pg_rewind does not notice."""
-    cluster = start_postgresql()
+    cluster = start_postgresql("archive_mode = on\narchive_command = 'test -e /var/tmp/archive && cp %p /var/tmp/archive/%f'")
     cluster.mainstay("cluster stop node2")
     cluster.mainstay("resource restart db-clone")
     cluster.wait_until_healthy(["node1"])
@@ -69,9 +69,11 @@ def test_adopt_on_a_lone_node_keeps_the_data_of_its_peer(start_postgresql):
     assert cluster.wait_for_state("node2", "primary")["timeline"] == "3"
     cluster.lab.hosts["node1"].boot()
     before = cluster.fingerprint("node1", f"{PGDATA}/base")
+    cluster.run("node1", f"install -d -o postgres /var/tmp/archive && test -f {PGDATA}/pg_wal/archive_status/00000003.history.ready")
     cluster.mainstay("cluster start", "node1")
     assert cluster.wait_until_healthy() == "node2"
     assert cluster.sql("node1", ROWS) == "2"
+    assert cluster.run("node1", "ls /var/tmp/archive").out == "", "the abandoned timeline would collide with the primary's in the archive"
     assert cluster.fingerprint("node1", f"{PGDATA}.mainstay/kept-*/base") == before
 
 

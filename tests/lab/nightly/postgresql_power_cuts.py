@@ -6,14 +6,13 @@ import time
 
 import pytest
 
-from harness import packages, postgresql_repairs as repairs
-from harness.postgresql_cluster import DEBS, PostgresqlCluster
+from harness import postgresql_machines, postgresql_repairs as repairs
+from harness.postgresql_cluster import DEBS
 from harness.postgresql_faults import wait_until_healed
+from harness.postgresql_machines import TIMEOUT_S
 from harness.postgresql_writers import PostgresqlWriters
-from harness.virtual_host import VirtualHost
 
 NODES = ("node1", "node2")
-TIMEOUT_S = 600  # The processors are emulated.
 # A BMC does not respond while its machine boots. The survivor must therefore fence a machine before the lab restores its power.
 FENCING_S = 180
 # The job that runs, and the nodes that lose their power. The replica is the node with the job.
@@ -23,20 +22,12 @@ CUTS = ((None, "primary"), (None, "primary"), (None, "replica"), (None, "both"),
 
 @pytest.fixture
 def lab(request, open_lab, debs):
-    """The agent's package requires libpq, so it is installed after PostgreSQL."""
-    with open_lab(request.node, NODES, debs[:1], VirtualHost) as lab:
-        for host in lab.hosts.values():
-            packages.install_before_boot(host, ["postgresql"])
-            host.install_debs(debs[1:])
+    with postgresql_machines.opened(open_lab, request.node, NODES, debs) as lab:
         yield lab
 
 
 def set_up(lab):
-    cluster = PostgresqlCluster(lab)
-    cluster.timeout, cluster.poll_interval = TIMEOUT_S, VirtualHost.poll_interval
-    cluster.boot()
-    cluster.create_databases()
-    cluster.on_each(lambda node: cluster.configure(node, "shared_buffers = 16MB"))
+    cluster = postgresql_machines.with_databases(lab)
     # The first run of a fence agent takes an emulated processor longer than `stonith create` waits for metadata.
     cluster.run(NODES[0], "fence_ipmilan -o metadata", timeout=TIMEOUT_S)
     cluster.create_cluster("totem token=8000")

@@ -109,6 +109,24 @@ def test_two_databases_require_adopt_and_reinit(lab):
         assert re.search(r"action db adopt --yes: done", cluster.mainstay("audit"))
 
 
+def test_simultaneous_adopt_on_both_nodes(lab):
+    cluster = prepared(lab)
+    with cluster.diagnosed("simultaneous-adopt"):
+        cluster.start_by_hand("node2")
+        cluster.sql("node2", "CREATE TABLE other ()")
+        cluster.stop_by_hand("node2")
+        before = {node: cluster.fingerprint(node) for node in cluster.nodes}
+        cluster.create_resource()
+        cluster.wait_for_notice("several nodes have data")
+        answers = {}
+        cluster.on_each(lambda node: answers.update({node: cluster.run(node, "mainstay resource action db adopt --yes", check=False)}))
+        winner, loser = cluster.primary(), cluster.replicas()[0]
+        assert answers[winner].code == 0
+        cluster.wait_for_state(winner, "primary")
+        cluster.wait_for_notice(f"has another database.*reinit --node {loser}")
+        assert cluster.fingerprint(loser) == before[loser]
+
+
 def test_unlogged_tables_require_adopt(lab):
     cluster = prepared(lab)
     with cluster.diagnosed("unlogged"):

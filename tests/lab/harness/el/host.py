@@ -69,7 +69,7 @@ class ElHost(Host):
             directory = f"{self.root}{BUILT}/{str(package).split('.')[-2]}"
             os.makedirs(directory, exist_ok=True)
             shutil.copy(package, directory)
-        libraries = rpms.libraries_required_by(built_rpms())
+        libraries = rpms.libraries_required_by([*built_rpms(), *packages])
         self._copy_libraries(libraries)
         shutil.copytree(self._stubs(libraries), self.root + image.REPOSITORY, dirs_exist_ok=True)
         rpms.as_repository(self.root + image.REPOSITORY)
@@ -79,7 +79,7 @@ class ElHost(Host):
         return "dnf install " + " ".join(f"{BUILT}/*/{name}-[0-9]*.rpm" for name in names)
 
     def _stubs(self, libraries):
-        directory = Path(self.lab.folder, "stubs")
+        directory = Path(self.lab.folder, f"stubs-{len(libraries)}")
         if not directory.exists():
             rpms.build_stubs(directory, [distributions.base_system(libraries, without=image.WITHHELD), *INSTALLED])
         return directory / "RPMS"
@@ -88,7 +88,10 @@ class ElHost(Host):
         """The RPMs were linked with this machine's libraries, which stand for the packages of EPEL."""
         known = dict(re.findall(r"^\s*(\S+) .* => (\S+)$", call("/sbin/ldconfig", "--print-cache").out, re.M))
         direct = {known[name] for name in {entry.partition("(")[0] for entry in required} if name in known}
-        for library in direct | set(re.findall(r"=> (/\S+)", call("ldd", *direct).out)):
+        self.copy_libraries_of(direct, direct)
+
+    def copy_libraries_of(self, programs, more=frozenset()):
+        for library in more | set(re.findall(r"=> (/\S+)", call("ldd", *programs, check=False).out)):
             if not glob.glob(f"{self.root}/usr/lib/*/{os.path.basename(library)}"):
                 shutil.copy(library, self.root + os.path.realpath(os.path.dirname(library)))
 
