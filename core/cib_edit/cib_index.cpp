@@ -125,10 +125,27 @@ bool is_device(const pugi::xml_node& resource) {
   return std::string_view(resource.attribute("class").value()) == "stonith";
 }
 
+namespace {
+
+/// Skips the operations and attributes of primitives, which are most of the section.
+pugi::xml_node resource_below(const pugi::xml_node& parent, const std::string& id) {
+  for (const pugi::xml_node child : parent.children()) {
+    if (id == child.attribute("id").value() && is_resource(child)) {
+      return child;
+    }
+    if (!is_kind(child, "primitive")) {
+      if (const pugi::xml_node found = resource_below(child, id)) {
+        return found;
+      }
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
 pugi::xml_node find_resource(const cib::Document& cib, const std::string& id) {
-  return section(cib, "resources").find_node([&](const pugi::xml_node& node) {
-    return is_resource(node) && id == node.attribute("id").value();
-  });
+  return resource_below(section(cib, "resources"), id);
 }
 
 std::vector<pugi::xml_node> primitives_of(const pugi::xml_node& element) {

@@ -185,9 +185,9 @@ Result<CibChange> remove_remote_node(const cib::Document& cib, const RemoteNode&
                         {"remote-addr", ""},
                         {"remote-port", ""},
                         {"remote-connect-timeout", ""}};
-  return and_forget(
-      node.is_guest() ? set_meta(cib, {node.resource}, none) : delete_resource(cib, node.resource),
-      cib, node.name);
+  return and_forget(node.is_guest() ? set_meta(cib, {node.resource}, none)
+                                    : delete_resources(cib, {node.resource}),
+                    cib, node.name);
 }
 
 }  // namespace mainstay::cib_edit

@@ -2,6 +2,8 @@
 #include "core/cib_edit/resources.h"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -315,52 +317,47 @@ Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& id
   return change;
 }
 
-Result<CibChange> delete_resource(const cib::Document& cib, const std::string& id) {
-  pugi::xml_node resource = find_resource(cib, id);
-  if (!resource) {
-    return fail(Errc::not_found, "Resource '" + id + "' does not exist.");
-  }
-  // A group or clone without members is not allowed to stay.
-  while (is_resource(resource.parent()) && !is_kind(resource.parent(), "bundle")) {
-    const pugi::xml_node parent = resource.parent();
-    const auto children = parent.children();
-    if (std::count_if(children.begin(), children.end(), is_resource) > 1) {
-      break;
-    }
-    resource = parent;
-  }
-  CibChange change;
-  release_references(change, cib, ids_below(resource));
-  change.messages.push_back(id_of(resource) == id ? "Deleting Resource - " + id
-                                                  : "Deleting Resource (and " +
-                                                        std::string(resource.name()) + ") - " + id);
-  remove_element(change.edits, resource);
-  return change;
-}
-
 Result<CibChange> delete_resources(const cib::Document& cib, const Strings& ids) {
+  std::set<pugi::xml_node> deleted;
+  const auto stays = [&deleted](const pugi::xml_node& element) {
+    return is_resource(element) && !deleted.contains(element);
+  };
+  const auto is_in_deleted = [&stays](const pugi::xml_node& element) {
+    return is_resource(element.parent()) &&
+           !std::ranges::all_of(with_surroundings(element.parent(), true), stays);
+  };
+  std::vector<pugi::xml_node> removals;
+  Strings messages;
   for (const std::string& id : ids) {
-    if (!find_resource(cib, id)) {
-      return delete_resource(cib, id);
+    pugi::xml_node resource = find_resource(cib, id);
+    if (!resource) {
+      return fail(Errc::not_found, "Resource '" + id + "' does not exist.");
     }
+    if (is_in_deleted(resource) || !deleted.insert(resource).second) {
+      continue;
+    }
+    // A group or clone without members is not allowed to stay.
+    while (is_resource(resource.parent()) && !is_kind(resource.parent(), "bundle") &&
+           !resource.parent().find_child(stays)) {
+      resource = resource.parent();
+      deleted.insert(resource);
+    }
+    removals.push_back(resource);
+    messages.push_back(id_of(resource) == id ? "Deleting Resource - " + id
+                                             : "Deleting Resource (and " +
+                                                   std::string(resource.name()) + ") - " + id);
+  }
+  std::erase_if(removals, is_in_deleted);
+  Strings all_ids;
+  for (const pugi::xml_node resource : removals) {
+    std::ranges::move(ids_below(resource), std::back_inserter(all_ids));
   }
   CibChange change;
   change.warnings = loss_of_fencing(cib, ids);
-  std::optional<cib::Document> rest;  // the CIB after the earlier deletions
-  for (const std::string& id : ids) {
-    const auto one = delete_resource(rest ? *rest : cib, id);
-    if (!one) {
-      continue;  // An earlier deletion included it.
-    }
-    change.edits.insert(change.edits.end(), one->edits.begin(), one->edits.end());
-    change.messages.insert(change.messages.end(), one->messages.begin(), one->messages.end());
-    if (&id == &ids.back()) {
-      break;
-    }
-    if (const Status applied = (rest ? *rest : rest.emplace(cib)).apply(one->edits, {}, {});
-        !applied) {
-      return applied.error();
-    }
+  release_references(change, cib, std::move(all_ids));
+  change.messages.insert(change.messages.end(), messages.begin(), messages.end());
+  for (const pugi::xml_node resource : removals) {
+    remove_element(change.edits, resource);
   }
   return change;
 }

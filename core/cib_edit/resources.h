@@ -31,9 +31,8 @@ CibChange resume_resource(const cib::Document& cib, const std::string& id,
 Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids, bool monitors);
 Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& ids, bool monitors);
 
-/// The element, what is left empty around it, and all references to them.
-Result<CibChange> delete_resource(const cib::Document& cib, const std::string& id);
-/// All of them in one change. Errors: Errc::not_found if one does not exist.
+/// The elements, what is left empty around them, and all references to these, in one change.
+/// Errors: Errc::not_found if one does not exist.
 Result<CibChange> delete_resources(const cib::Document& cib, const Strings& ids);
 
 }  // namespace mainstay::cib_edit

@@ -363,18 +363,14 @@ int restart_resource(const Invocation& invocation) {
 
 /// Those of the resources that are active on any node.
 Result<Strings> active_among(const Snapshot& at, const Strings& ids) {
-  Strings active;
-  for (const std::string& id : ids) {
-    const auto nodes = cib_edit::find_resource(at.cib, id)
-                           ? forecast::active_nodes(at.cib, at.now, id)
-                           : Strings();
-    if (!nodes) {
-      return nodes.error();
-    }
-    if (!nodes->empty()) {
-      active.push_back(id);
-    }
+  const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
+  if (!state) {
+    return state.error();
   }
+  Strings active = ids;
+  std::erase_if(active, [&](const std::string& id) {
+    return forecast::active_nodes(at.cib, *state, id, false).empty();
+  });
   return active;
 }
 

@@ -109,7 +109,7 @@ Result<cib_edit::CibChange> build_change(const cib_edit::Snapshot& snapshot, con
                                      agent_named(args.at(3), args[2]), std::nullopt);
   }
   if (args[0] == "resource" && args[1] == "delete") {
-    return cib_edit::delete_resource(snapshot.cib, args[2]);
+    return cib_edit::delete_resources(snapshot.cib, {args[2]});
   }
   if (args[0] == "resource" && args[1] == "rename") {
     return rename_resource(snapshot.cib, args);

@@ -154,9 +154,9 @@ TEST(Constraints, LoseOneResourceAndKeepTheOthers) {
                         "id=\"order_set_AABBCC_set\"><resource_ref id=\"A\"/>"));
   EXPECT_THAT(add_resource_sets(cib, "rsc_order", args("A B set C"), false).error().context,
               HasSubstr("duplicate constraint"));
-  must_apply(cib, delete_resource(cib, "A"));
+  must_apply(cib, delete_resources(cib, {"A"}));
   EXPECT_THAT(part(cib, "constraints"), Not(HasSubstr("\"A\"")));
-  must_apply(cib, delete_resource(cib, "C"));
+  must_apply(cib, delete_resources(cib, {"C"}));
   EXPECT_THAT(part(cib, "constraints"),
               HasSubstr("_set\"><resource_ref id=\"B\"/></resource_set></rsc_order>"));
   must_apply(cib, delete_orders(cib, {"B"}));

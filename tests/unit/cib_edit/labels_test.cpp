@@ -40,9 +40,9 @@ TEST(Tags, StandForTheirResources) {
 TEST(Tags, LoseADeletedResource) {
   auto cib = three_services();
   must_apply(cib, create_tag(cib, args("day A B")));
-  must_apply(cib, delete_resource(cib, "A"));
+  must_apply(cib, delete_resources(cib, {"A"}));
   EXPECT_THAT(cib.compact_text(), HasSubstr(R"(<tag id="day"><obj_ref id="B"/></tag>)"));
-  must_apply(cib, delete_resource(cib, "B"));
+  must_apply(cib, delete_resources(cib, {"B"}));
   EXPECT_THAT(cib.compact_text(), testing::Not(HasSubstr("day")));
 }
 

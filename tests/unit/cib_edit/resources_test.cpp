@@ -221,9 +221,9 @@ TEST(ResourceDelete, TakesItsConstraintsAlong) {
   edit.path = "/cib/configuration/constraints";
   edit.xml = "<rsc_location id='L' rsc='VIP' node='node1' score='1'/>";
   ASSERT_TRUE(cib.apply({edit}, {}, WallTime{}));
-  must_apply(cib, delete_resource(cib, "VIP"));
+  must_apply(cib, delete_resources(cib, {"VIP"}));
   EXPECT_THAT(cib.compact_text(), Not(HasSubstr("VIP")));
-  EXPECT_EQ(delete_resource(cib, "VIP").error().context, "Resource 'VIP' does not exist.");
+  EXPECT_EQ(delete_resources(cib, {"VIP"}).error().context, "Resource 'VIP' does not exist.");
 }
 
 TEST(Group, TakesMembersInAndLetsThemGo) {

@@ -189,8 +189,8 @@ TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {
 
 TEST(GrammarOfDelete, TakesAwayWhatNamesTheResource) {
   Snapshot at = cluster();
-  cib_edit::must_apply(at.cib, cib_edit::delete_resource(at.cib, "f1"));
-  cib_edit::must_apply(at.cib, cib_edit::delete_resource(at.cib, "B"));
+  cib_edit::must_apply(at.cib, cib_edit::delete_resources(at.cib, {"f1"}));
+  cib_edit::must_apply(at.cib, cib_edit::delete_resources(at.cib, {"B"}));
   const std::string text = at.cib.compact_text();
   EXPECT_THAT(text, HasSubstr("devices=\"f2\""));
   for (const char* const gone : {"l2", "o1", "acl_permission"}) {

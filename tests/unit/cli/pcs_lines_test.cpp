@@ -3,8 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 
+#include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 #include "core/cib_edit/resources.h"
@@ -201,6 +203,22 @@ TEST_F(PcsLines, DeleteAllResourcesOrNone) {
   for (const char* id : {"\"g\"", "one-clone", "\"t\"", "tagged"}) {
     EXPECT_THAT(content(), Not(HasSubstr(id)));
   }
+}
+
+TEST_F(PcsLines, DeleteSeveralResourcesAsOneAfterTheOther) {
+  const std::string before = content();
+  const auto configuration = [this] { return content().substr(content().find("<configuration")); };
+  Strings ids = {"A", "B", "D", "U", "g"};
+  do {
+    ASSERT_TRUE(write_file(path("cib.xml"), before));
+    for (const std::string& id : ids) {
+      run("resource delete " + id);  // An earlier deletion may have included it.
+    }
+    const std::string expected = configuration();
+    ASSERT_TRUE(write_file(path("cib.xml"), before));
+    ASSERT_EQ(run("resource delete " + join(ids, " ") + " A"), kDone);
+    ASSERT_EQ(configuration(), expected) << join(ids, " ");
+  } while (std::ranges::next_permutation(ids).found);
 }
 
 TEST_F(PcsLines, UngroupTheOnlyMemberOfAClonedGroup) {
