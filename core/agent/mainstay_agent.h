@@ -210,6 +210,8 @@ class ActionContext {
     return input_.size > offsetof(abi::ActionInput, script) && input_.script != nullptr &&
            std::strstr(input_.script, code) != nullptr;
   }
+  /// Those lines, without indentation and comments. Empty if no script is installed.
+  std::string_view script_code() const { return script_contains("") ? input_.script : ""; }
 
   /// Sets an attribute of this node, for rules and locations; it lasts until the node leaves the
   /// cluster. The cluster hears of it when it has not changed again for `dampening`, and only if it

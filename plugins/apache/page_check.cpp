@@ -7,6 +7,7 @@
 #include <memory>
 #include <vector>
 
+#include "core/base/script_traits.h"
 #include "plugins/apache/apache_config.h"
 #include "plugins/apache/http_get.h"
 #include "plugins/apache/installation.h"
@@ -39,7 +40,7 @@ std::string defect(const ActionContext& context, const std::string& url, const s
   const std::string status = " (status " + std::to_string(page->status) + ")";
   if (page->status >= kFirstError &&
       !shows_error_pages(std::string(context.parameter("client")),
-                         context.script_contains("echo \"curl\"\nelif which wget"))) {
+                         script_traits::kPrefersCurl.is_in(context.script_code()))) {
     return url + " returned an HTTP error" + status;
   }
   const auto match = has_match(page->body, regex);

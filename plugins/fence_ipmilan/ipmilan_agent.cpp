@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/base/format.h"
+#include "core/base/script_traits.h"
 #include "plugins/fence_ipmilan/bmc_session.h"
 
 namespace mainstay::ipmi {
@@ -46,8 +47,8 @@ constexpr agent::Description kDescription{
 class IpmilanAgent final : public power::PowerAgent {
   /// Debian does not install ipmitool with the script.
   bool can_run_script(const ActionContext& context) const override {
-    return context.has_script() &&
-           (::access("/usr/bin/ipmitool", X_OK) == 0 || !context.script_contains("ipmitool_path"));
+    return context.has_script() && (::access("/usr/bin/ipmitool", X_OK) == 0 ||
+                                    !script_traits::kNeedsIpmitool.is_in(context.script_code()));
   }
 
   Status check(const ActionContext& context) const override {

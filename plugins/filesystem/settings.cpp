@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/script_traits.h"
 #include "core/base/words.h"
 
 namespace mainstay::filesystem {
@@ -103,7 +104,7 @@ std::optional<ActionResult> read_force_unmount(const ActionContext& context, Set
     settings.force_unmount = ForceUnmount::no;
     return std::nullopt;
   }
-  const bool has_modifiers = context.script_contains("parse_force_unmount_modifiers");
+  const bool has_modifiers = script_traits::kUnmountModifiers.is_in(context.script_code());
   if (text.empty()) {
     settings.force_unmount = has_modifiers ? ForceUnmount::no : ForceUnmount::all;
     return std::nullopt;
@@ -243,7 +244,7 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context,
   }
   if ((has_outer_space(context.parameter("device")) || has_outer_space(settings.directory)) &&
       (context.action() == "start" || context.action() == "validate-all") &&
-      context.script_contains("does not accept leading or trailing whitespace")) {
+      script_traits::kRefusesOuterSpace.is_in(context.script_code())) {
     return ActionResult::misconfigured("device and directory must not begin or end with a space");
   }
   settings.needs_fsck = wants_fsck(context.parameter("run_fsck"), settings.fstype);

@@ -5,6 +5,7 @@
 
 #include <fstream>
 
+#include "core/base/script_traits.h"
 #include "plugins/shared/pseudo/numbers.h"
 #include "plugins/shared/pseudo/steps.h"
 
@@ -50,7 +51,8 @@ ActionResult HealthAgent::stop(const ActionContext& context) {
 ActionResult HealthAgent::monitor(const ActionContext& context) {
   // Newer scripts validate the limits in each monitor, and they accept different ranges.
   if (const ActionResult checked = check_limits(context);
-      checked.code != agent::OcfExitCode::success && context.script_contains("_validate && ")) {
+      checked.code != agent::OcfExitCode::success &&
+      script_traits::kValidatesInMonitor.is_in(context.script_code())) {
     return ActionResult::decline(checked.reason);
   }
   if (!pseudo::state_file_of(context, metric_.state_prefix).exists()) {

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "core/agent/mainstay_agent_start_record.h"
+#include "core/base/script_traits.h"
 #include "netlink/announce.h"
 #include "netlink/holder_query.h"
 #include "netlink/kernel_netlink.h"
@@ -67,7 +68,7 @@ OcfExitCode code_of_link_down(const ActionContext& context) {
   if (context.is_probe()) {
     return OcfExitCode::err_generic;
   }
-  return context.action() == "monitor" && context.script_contains("check_link_status")
+  return context.action() == "monitor" && script_traits::kChecksLink.is_in(context.script_code())
              ? OcfExitCode::err_installed
              : OcfExitCode::not_running;
 }
@@ -469,7 +470,7 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
   });
   if (auto* result = std::get_if<ActionResult>(&prepared)) {
     const bool bans_node = lacks_interface(*result) &&
-                           context.script_contains("[$FINDIF] failed\"\nexit $OCF_ERR_INSTALLED");
+                           script_traits::kBansWithoutInterface.is_in(context.script_code());
     return (bans_node ? ActionResult::not_installed(result->reason) : *result)
         .as(lacks_interface(*result) ? FailureKind::outage : FailureKind::ordinary);
   }

@@ -7,6 +7,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/base/script_traits.h"
 #include "netlink/route_names.h"
 
 namespace mainstay::ipaddr2 {
@@ -91,7 +92,8 @@ std::optional<Complaint> read_selection_label(const agent::ActionContext& contex
   const std::string value(context.parameter("lvs_ipv6_addrlabel_value"));
   if (settings.is_ipv4()) {
     constexpr const char* kRefusal = "IPv4 does not support lvs_ipv6_addrlabel";
-    return context.judges_parameters() && context.script_contains(kRefusal)
+    return context.judges_parameters() &&
+                   script_traits::kRefusesIpv4Label.is_in(context.script_code())
                ? std::optional(ActionResult::misconfigured(kRefusal))
                : std::nullopt;
   }
@@ -155,7 +157,7 @@ std::variant<Settings, Complaint> read_settings(const agent::ActionContext& cont
     return *complaint;
   }
   settings.inherits_metric = context.action() == "start" && !settings.is_ipv4() &&
-                             context.script_contains("metric $metric");
+                             script_traits::kInheritsMetric.is_in(context.script_code());
   settings.noprefixroute = context.is_true("noprefixroute");
   settings.nodad = context.is_true("nodad");
   settings.looks_for_others = settings.is_ipv4() && context.is_true("run_arping");
@@ -163,7 +165,7 @@ std::variant<Settings, Complaint> read_settings(const agent::ActionContext& cont
   // Another cluster manager would count the failure, so the agent then follows the script.
   settings.check_link_status = context.is_true("check_link_status") &&
                                (!context.is_last() || context.configured("check_link_status") ||
-                                context.script_contains("check_link_status"));
+                                script_traits::kChecksLink.is_in(context.script_code()));
   if (const std::string_view proto = context.parameter("proto"); !proto.empty()) {
     settings.protocol = netlink::protocol_number(proto);
     if (!settings.protocol) {

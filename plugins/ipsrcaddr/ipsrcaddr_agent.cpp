@@ -8,6 +8,7 @@
 #include <array>
 #include <memory>
 
+#include "core/base/script_traits.h"
 #include "netlink/kernel_netlink.h"
 #include "plugins/ipsrcaddr/settings.h"
 #include "plugins/shared/network/interface_choice.h"
@@ -109,7 +110,9 @@ std::uint8_t protocol_of_start(const ActionContext& context, const Target& targe
   }
   const std::uint8_t found = target.network->protocol;
   const bool is_managed = found == RTPROT_KERNEL || found == RTPROT_STATIC;
-  return is_managed && context.script_contains("proto keepalived") ? RTPROT_KEEPALIVED : found;
+  return is_managed && script_traits::kKeepalivedProtocol.is_in(context.script_code())
+             ? RTPROT_KEEPALIVED
+             : found;
 }
 
 class IpsrcaddrAgent final : public agent::ResourceAgent {
@@ -136,7 +139,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       return result_of(preferred);
     }
     const bool marks_route =
-        context.script_contains("dev $INTERFACE $PROTO src $1 ||") && protocol != RTPROT_BOOT;
+        script_traits::kMarksDefaultRoute.is_in(context.script_code()) && protocol != RTPROT_BOOT;
     return result_of(target.netlink->set_source(*target.subject, target.settings.address,
                                                 marks_route ? protocol : target.subject->protocol));
   }
@@ -171,7 +174,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       return result_of(restored);
     }
     return result_of(
-        context.script_contains("dev $INTERFACE proto static")
+        script_traits::kRestoresStaticRoute.is_in(context.script_code())
             ? target.netlink->set_source(*target.subject, std::nullopt, RTPROT_STATIC)
             : target.netlink->set_source(*target.subject, *primary, target.subject->protocol));
   }

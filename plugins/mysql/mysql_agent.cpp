@@ -5,6 +5,7 @@
 #include "core/agent/mainstay_agent_partial.h"
 #include "core/base/distributions.h"
 #include "core/base/format.h"
+#include "core/base/script_traits.h"
 #include "plugins/mysql/session.h"
 #include "plugins/shared/partial/cluster_value.h"
 #include "plugins/shared/partial/observation.h"
@@ -17,7 +18,7 @@ using agent::ActionContext;
 /// Whether the script queries the table and checks a replica. Newer scripts do so in every monitor
 /// of a promotable clone, and otherwise only at level 10.
 bool tests_table(const ActionContext& context) {
-  if (context.script_contains("if ocf_is_ms; then\nOCF_CHECK_LEVEL=10")) {
+  if (script_traits::kAlwaysChecksClone.is_in(context.script_code())) {
     return partial::is_promotable(context) || context.check_level() == 10;
   }
   return context.check_level() > 0 && !context.parameter("test_table").empty();

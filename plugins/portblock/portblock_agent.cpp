@@ -6,6 +6,7 @@
 
 #include "core/agent/mainstay_agent.h"
 #include "core/agent/mainstay_agent_values.h"
+#include "core/base/script_traits.h"
 #include "plugins/portblock/firewall.h"
 #include "plugins/portblock/started_mark.h"
 
@@ -80,7 +81,7 @@ bool blocks(const ActionContext& context) {
 /// native agent does not know the parameter's value.
 std::optional<Tool> tool_of(const ActionContext& context, const Traffic& traffic) {
   const std::string_view wanted = context.parameter("firewall");
-  if (context.has_script() && !context.script_contains("detect_firewall_tool")) {
+  if (context.has_script() && !script_traits::kChoosesFirewall.is_in(context.script_code())) {
     return wanted == "auto" || wanted == "iptables" ? std::optional(Tool::iptables) : std::nullopt;
   }
   if (wanted == "auto") {

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "core/base/format.h"
+#include "core/base/script_traits.h"
 #include "plugins/shared/pseudo/steps.h"
 
 namespace mainstay::portblock {
@@ -37,7 +38,7 @@ StartedMark::StartedMark(const agent::ActionContext& context, const Traffic& tra
                          bool blocks)
     : blocks_(blocks),
       of_resource_(formatted("{}/{}", context.state_directory(), context.resource_id())) {
-  if (context.script_contains("inverse_state_file")) {
+  if (script_traits::kMarksBothActions.is_in(context.script_code())) {
     of_traffic_ = file_of(context, traffic, tool, blocks);
     of_opposite_ = file_of(context, traffic, tool, !blocks);
   }

@@ -69,7 +69,8 @@ Json to_json(const Plugin& plugin) {
               {"types", plugin.types},
               {"types_failure", plugin.types_failure},
               {"tested_scripts", plugin.tested_scripts},
-              {"script_notice", plugin.script_notice}};
+              {"script_notice", plugin.script_notice},
+              {"script_traits", plugin.script_traits}};
   for (const agent::ParameterInfo& parameter : plugin.info.parameters) {
     out["parameters"].push_back(to_json(parameter));
   }

@@ -72,9 +72,12 @@ void InstalledScript::refresh() {
   defaults_.reset();
   const std::string notice =
       code_ ? untested_script_notice(*code_, text_of(table_.tested_scripts).value_or("")) : "";
-  if (std::exchange(notice_, notice) != notice && listener_) {
-    listener_(notice);
+  const std::string traits = code_ ? code_->traits : "";
+  if (listener_ && (notice != notice_ || traits != traits_)) {
+    listener_(notice, traits);
   }
+  notice_ = notice;
+  traits_ = traits;
 }
 
 /// The metadata costs as much as an action of the script. A validation checks only what the user

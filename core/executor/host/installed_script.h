@@ -18,8 +18,8 @@ namespace mainstay::executor::host {
 /// Threading: any thread.
 class InstalledScript {
  public:
-  /// Receives untested_script_notice() whenever it changes.
-  using NoticeListener = std::function<void(const std::string&)>;
+  /// Receives untested_script_notice() and the traits whenever they change.
+  using NoticeListener = std::function<void(const std::string& notice, const std::string& traits)>;
 
   struct Admission {
     std::optional<agent::ActionResult> refusal;  ///< the result if the plugin must not run
@@ -52,6 +52,7 @@ class InstalledScript {
   std::string file_versions_;
   std::shared_ptr<const ScriptCode> code_;  ///< null: no script is installed
   std::string notice_;
+  std::string traits_;
   std::optional<DifferingDefaults> defaults_;
 };
 

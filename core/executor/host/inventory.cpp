@@ -170,10 +170,11 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
   return inventory;
 }
 
-void note_untested_scripts(const Places& places, Inventory& inventory) {
+void note_scripts(const Places& places, Inventory& inventory) {
   for (Plugin& plugin : inventory.plugins) {
     if (const auto script = read_script_code(places.ocf, plugin.info)) {
       plugin.script_notice = untested_script_notice(*script, plugin.tested_scripts);
+      plugin.script_traits = script->traits;
     }
   }
 }

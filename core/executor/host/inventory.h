@@ -28,7 +28,8 @@ struct Plugin {
   std::vector<std::string> types;   ///< of a plugin for a whole class, if asked for
   std::string types_failure = {};   ///< why `types` is incomplete
   std::string tested_scripts = {};  ///< see agent::Description
-  std::string script_notice = {};   ///< see note_untested_scripts()
+  std::string script_notice = {};   ///< see note_scripts()
+  std::string script_traits = {};   ///< see note_scripts()
 };
 
 struct Inventory {
@@ -52,8 +53,8 @@ Result<Inventory> inventory_for(const Places& places, const model::AgentName& na
 Result<std::string> plugin_for(const Places& places, const std::string& agent,
                                std::string_view names);
 
-/// Sets the script_notice of each plugin whose installed script is not a tested one.
-void note_untested_scripts(const Places& places, Inventory& inventory);
+/// Sets the script_traits of each plugin, and the script_notice if its script is not a tested one.
+void note_scripts(const Places& places, Inventory& inventory);
 
 /// The JSON of --catalog.
 std::string render_catalog(const Inventory& inventory);

@@ -117,16 +117,17 @@ int serve_plugin(const Options& options, const std::string& file) {
     }
   }
   const agent::AgentInfo info = agent::describe(library->table());
-  const auto report_build = [&, digest = library->digest()](const std::string& script_notice) {
+  const auto report_build = [&, digest = library->digest()](const std::string& script_notice,
+                                                            const std::string& traits) {
     executor::ReportFrame build{
         .lines = {model::AgentName{info.standard, info.provider, info.type}.text(), info.version,
                   digest}};
-    if (!script_notice.empty()) {
-      build.lines.push_back(script_notice);
+    if (!script_notice.empty() || !traits.empty()) {
+      build.lines.insert(build.lines.end(), {script_notice, traits});
     }
     send_frame(socket, build);
   };
-  report_build("");
+  report_build("", "");
   InstalledScript script(installation_of(options), library->table(), report_build);
   NativeRunner runner(
       std::move(*library), file, script, options.state_directory,
@@ -187,7 +188,7 @@ int print_catalog(const Places& places, const std::string& agent) {
   if (!inventory) {
     return print_error(inventory.error());
   }
-  note_untested_scripts(places, *inventory);
+  note_scripts(places, *inventory);
   std::cout << render_catalog(*inventory) << '\n';
   return 0;
 }

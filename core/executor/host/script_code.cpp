@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/base/read_file.h"
+#include "core/base/script_traits.h"
 #include "core/base/words.h"
 #include "core/executor/host/digest.h"
 #include "ocf-compat/fence_agent.h"
@@ -70,6 +71,7 @@ std::optional<ScriptCode> read_script_code(const ocf::Installation& installation
     }
   }
   code.digest = digest_of(code.text);
+  code.traits = join(script_traits::names_in(code.text, plugin.type), " ");
   return code;
 }
 

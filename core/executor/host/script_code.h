@@ -16,7 +16,8 @@ struct ScriptCode {
   std::vector<std::string> files;  ///< the script, then its libraries other than ocf-shellfuncs
   /// Their lines without indentation. Comments, empty lines and version numbers are left out.
   std::string text;
-  std::string digest;  ///< of `text`
+  std::string digest;       ///< of `text`
+  std::string traits = {};  ///< the names of its script_traits, separated by spaces
 };
 
 /// The path of the script that has the plugin's name; empty if its class has no scripts.

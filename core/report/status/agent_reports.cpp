@@ -21,6 +21,7 @@ struct Build {
   std::string digest;
   std::string file;
   std::string script_notice = {};
+  std::string script_traits = {};
 };
 
 /// Sorted by agent, then by node.
@@ -28,9 +29,9 @@ std::vector<Build> builds_of(const model::PrivateAttributes& reports) {
   std::vector<Build> builds;
   for (const auto& [node, attributes] : reports) {
     for (model::AgentReport& report : model::reports_of(reports, node, Kind::build)) {
-      report.lines.resize(4);
+      report.lines.resize(5);
       builds.push_back({report.lines[0], node, report.lines[1], report.lines[2], report.subject,
-                        report.lines[3]});
+                        report.lines[3], report.lines[4]});
     }
   }
   std::ranges::stable_sort(builds, {}, &Build::agent);
@@ -139,6 +140,10 @@ std::string plugin_builds_text(const model::PrivateAttributes& reports) {
     if (!row.script_notice.empty()) {
       text += formatted("On {}, {}\n", row.node, row.script_notice);
     }
+    if (!row.script_traits.empty()) {
+      text += formatted("On {}, {} follows these traits of its script: {}\n", row.node, row.agent,
+                        row.script_traits);
+    }
   }
   return text;
 }
@@ -151,7 +156,8 @@ std::string plugin_builds_json(const model::PrivateAttributes& reports) {
                     {"version", build.version},
                     {"sha256", build.digest},
                     {"file", build.file},
-                    {"script_notice", build.script_notice}});
+                    {"script_notice", build.script_notice},
+                    {"script_traits", build.script_traits}});
   }
   return to_document(json);
 }

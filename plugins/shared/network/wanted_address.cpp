@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plugins/shared/network/wanted_address.h"
 
+#include "core/base/script_traits.h"
+
 namespace mainstay::network {
 
 using agent::ActionResult;
 
 RouteRule route_rule_of(const agent::ActionContext& context) {
-  if (context.script_contains("int(mask)>=best")) {
+  if (script_traits::kRouteByPrefix.is_in(context.script_code())) {
     return RouteRule::longest_prefix;
   }
-  return context.script_contains("| sort -k 1n -u |") ? RouteRule::lowest_metric
-                                                      : RouteRule::as_kernel;
+  return script_traits::kRouteByMetric.is_in(context.script_code()) ? RouteRule::lowest_metric
+                                                                    : RouteRule::as_kernel;
 }
 
 std::optional<ActionResult> check_address(const WantedAddress& wanted) {

@@ -10,3 +10,8 @@ mainstay_describe_tests(component_agent_sequences LABEL component TIMEOUT 900 CO
 foreach(suite bookworm trixie sid)
   mainstay_long_test(night_agent_sequences_${suite} SEEDS 40 25 COMMAND ${run} --scripts ${suite} --first {seed} --count 25)
 endforeach()
+
+set(traits ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/traits.py ${CMAKE_BINARY_DIR})
+add_test(NAME component_script_traits COMMAND ${traits})
+mainstay_describe_tests(component_script_traits LABEL component TIMEOUT 120)
+mainstay_long_test(night_script_traits COMMAND ${traits} bookworm trixie sid)
