@@ -118,6 +118,7 @@ set_tests_properties(night_automation night_clients night_corosync_settings nigh
 # Debian 13 and unstable have Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that the earlier have built there.
 set(in_debian LABELS hosts docs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/in-debian)
 mainstay_long_test(night_demo LABELS hosts COMMAND ${CMAKE_SOURCE_DIR}/demo)
+mainstay_long_test(night_demo_postgresql LABELS hosts COMMAND ${CMAKE_SOURCE_DIR}/demo --postgresql)
 mainstay_long_test(night_debian13_demo ${in_debian} trixie ./demo)
 mainstay_long_test(night_debian13_test ${in_debian} trixie ./test --long)
 mainstay_long_test(night_debian13_clients

@@ -34,11 +34,11 @@ class Story:
         self.bmcs = lab.bmcs
 
     def tell(self, brief):
-        for step in (self.boot, self.set_up_and_start, self.create_resources, self.planned_move, self.stop_a_node, self.kill_apache,
-                     self.remove_the_address, self.power_failure, self.shell_agents, self.fencing):
-            step()
-        if not brief:
-            self.costs()
+        steps = [self.boot, self.set_up_and_start, self.create_resources, self.planned_move, self.stop_a_node, self.kill_apache,
+                 self.remove_the_address, self.power_failure, self.shell_agents, self.fencing, self.costs]
+        for step in steps:
+            if not brief or step not in (self.shell_agents, self.fencing, self.costs):
+                step()
         print(self.figures.table(), flush=True)
 
     def boot(self):
