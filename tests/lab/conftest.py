@@ -15,6 +15,7 @@ from harness import CannotRun, Lab, LabError, cannot_run_reason
 from harness.host import Host
 from harness.narrator import Narrator
 from harness.postgresql_cluster import PostgresqlCluster
+from harness.process import call
 from harness.running import ROOT, built_package, say_how_to_log_in
 
 SKIP_RETURN_CODE = 77
@@ -25,7 +26,7 @@ def pytest_addoption(parser):
     add = parser.getgroup("mainstay lab").addoption
     add("--package", help="the mainstay_*.deb to test (default: the newest in out/)")
     add("--keep", action="store_true", help="leave the hosts running and print how to log in")
-    add("--released", default=f"{ROOT}/../shared/released", metavar="DIRECTORY",
+    add("--released", default=call(f"{ROOT}/tests/data-directory").out.strip() + "/released", metavar="DIRECTORY",
         help="upgrade: contains the packages of 0.1.0, and those of each later release in a subdirectory such as 0.3.0")
     add("--seed", type=int, help="fault_injection, postgresql_faults, self_healing, soak (default: random); "
                                  "generated_parity, apache, power_cuts, postgresql_power_cuts: first seed (default: 1)")

@@ -1,4 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
+execute_process(COMMAND ${CMAKE_SOURCE_DIR}/tests/data-directory OUTPUT_VARIABLE test_data OUTPUT_STRIP_TRAILING_WHITESPACE
+  COMMAND_ERROR_IS_FATAL ANY)
+
 add_subdirectory(base)
 add_subdirectory(http)
 add_subdirectory(agent)

@@ -4,5 +4,5 @@ mainstay_test(unit_cib LABEL unit
           serving_test.cpp
   ALONE history_test.cpp pacemaker_tools_test.cpp
   DEPENDS mainstay_cib PkgConfig::pugixml)
-target_compile_definitions(unit_cib PRIVATE MAINSTAY_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+target_compile_definitions(unit_cib PRIVATE MAINSTAY_SOURCE_DIR="${CMAKE_SOURCE_DIR}" MAINSTAY_TEST_DATA="${test_data}")
 set_property(TEST unit_cib APPEND PROPERTY LABELS docs)

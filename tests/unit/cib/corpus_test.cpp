@@ -21,9 +21,7 @@ namespace mainstay::cib {
 namespace {
 
 std::vector<std::filesystem::path> corpus() {
-  const char* given = std::getenv("MAINSTAY_SCHEDULER_CORPUS");
-  const std::filesystem::path folder =
-      given != nullptr ? given : MAINSTAY_SOURCE_DIR "/../shared/scheduler-corpus";
+  const std::filesystem::path folder = MAINSTAY_TEST_DATA "/scheduler-corpus";
   std::vector<std::filesystem::path> files;
   std::error_code ignored;
   for (const auto& entry : std::filesystem::directory_iterator(folder / "xml", ignored)) {
@@ -40,7 +38,7 @@ std::string content_of(const std::filesystem::path& file) {
 TEST(Corpus, ReadsAndWritesEveryCib) {
   const auto files = corpus();
   if (files.empty()) {
-    GTEST_SKIP() << "no scheduler corpus: set MAINSTAY_SCHEDULER_CORPUS to its folder";
+    GTEST_SKIP() << "no scheduler corpus in " MAINSTAY_TEST_DATA;
   }
   for (const auto& file : files) {
     const auto document = Document::parse(content_of(file), file.filename());
@@ -100,7 +98,7 @@ void compare_digests(const Document& document, Tally& tally) {
 TEST(Corpus, ComputesTheDigestsThatPacemakerRecorded) {
   const auto files = corpus();
   if (files.empty()) {
-    GTEST_SKIP() << "no scheduler corpus: set MAINSTAY_SCHEDULER_CORPUS to its folder";
+    GTEST_SKIP() << "no scheduler corpus in " MAINSTAY_TEST_DATA;
   }
   Tally tally;
   for (const auto& file : files) {

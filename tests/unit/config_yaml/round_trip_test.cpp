@@ -144,7 +144,7 @@ TEST(RoundTrip, SchedulerCases) {
 }
 
 TEST(RoundTrip, SchedulerCorpus) {
-  const std::filesystem::path corpus = MAINSTAY_SOURCE_DIR "/../shared/scheduler-corpus/xml";
+  const std::filesystem::path corpus = MAINSTAY_TEST_DATA "/scheduler-corpus/xml";
   if (!std::filesystem::exists(corpus)) {
     GTEST_SKIP() << "no scheduler corpus at " << corpus;
   }
