@@ -103,6 +103,8 @@ LIBRARIES = {
     r"corosync/.*": ("core/membership/",),
 }
 
+MAX_GUIDE_WORDS = 40_000
+
 # (what, pattern on the code without comments and strings, folders where it is allowed)
 BANNED = [
     ("the clock is read only where time enters", r"\b(steady_clock|high_resolution_clock)::now\b",
@@ -379,7 +381,15 @@ def check_links(tree):
                 yield path, line_of(text, match.start()), f"{match.group(0)} does not exist"
 
 
-CHECKS = [check_layers, check_words, check_distributions, check_first_lines, check_readmes, check_unused, check_terms, check_links]
+def check_guide_size(tree):
+    """Text that readers look up belongs in docs/reference."""
+    words = sum(len(text.split()) for text in tree.matching(r"^docs/(howto/)?[^/]+\.md$").values())
+    if words > MAX_GUIDE_WORDS:
+        yield "docs/README.md", 1, f"the guides have {words} words, and the limit is {MAX_GUIDE_WORDS}"
+
+
+CHECKS = [check_layers, check_words, check_distributions, check_first_lines, check_readmes, check_unused, check_terms, check_links,
+          check_guide_size]
 
 
 def main():

@@ -83,6 +83,12 @@ class Rules(unittest.TestCase):
         files = {"core/base/a.cpp": SPDX + "// TODO later\n", "core/base/b.cpp": SPDX + "// TODO(#12) later\n"}
         self.assertEqual(len(complaints(tidy.check_words, files)), 1)
 
+    def test_the_guides_have_a_size_limit_but_not_the_reference(self):
+        half = "word " * (tidy.MAX_GUIDE_WORDS // 2)
+        files = {"docs/a.md": half, "docs/howto/b.md": half, "docs/reference/c.md": half}
+        self.assertEqual(complaints(tidy.check_guide_size, files), [])
+        self.assertEqual(len(complaints(tidy.check_guide_size, {**files, "docs/d.md": "word"})), 1)
+
     def test_first_lines(self):
         files = {"core/base/a.h": "int a;\n", "core/base/b.h": "// SPDX-License-Identifier: Apache-2.0\nint b;\n"}
         self.assertEqual(len(complaints(tidy.check_first_lines, files)), 2)

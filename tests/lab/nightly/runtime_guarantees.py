@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The table "Guarantees of the runtime" in ARCHITECTURE.md, on booted hosts with fencing. The agent's log is the evidence."""
+"""The assumptions in core/controller/GUARANTEES.md, on booted hosts with fencing. The agent's log is the evidence."""
 
 import pytest
 
