@@ -14,6 +14,7 @@ namespace mainstay::postgresql {
 namespace {
 
 constexpr int kRunningPrimaryScore = 101;
+constexpr Milliseconds kHeadStart = 5s;
 
 std::string started_file(const Site& site) {
   return agent::state_path(site.context, ".started");
@@ -88,6 +89,7 @@ void Instance::start(const Site& site) {
   if (!site.server.find()) {
     site.server.stop();
     if_possible(site, [&] { announce(site, {}); });
+    head_start_end_ = Clock::now() + kHeadStart;
   }
 }
 
@@ -185,6 +187,21 @@ void Instance::tidy(const Site& site, Condition& condition) {
   }
 }
 
+/// When all instances start together, the first one with a score is promoted. That should be the
+/// recorded primary, so a replica delays its first score while that server is starting.
+void Instance::let_primary_go_first(const Site& site, Condition& condition) {
+  if (!condition.score) {
+    return;
+  }
+  const auto primary = site.peers().find(site.database()->set.primary);
+  if (Clock::now() < head_start_end_ && primary != site.peers().end() &&
+      (primary->second.is(Phase::stopped) || primary->second.is(Phase::starting))) {
+    condition.keeps_score = condition.is_busy = true;
+  } else {
+    head_start_end_ = {};
+  }
+}
+
 void Instance::look_at_standby(Site& site, Condition& condition) {
   condition.summary = "standby";
   if (!site.database()) {
@@ -205,6 +222,7 @@ void Instance::look_at_standby(Site& site, Condition& condition) {
     running_.follower.look_from_outside(site, condition);
   } else {
     running_.follower.look(site, *running_.session, condition);
+    let_primary_go_first(site, condition);
     // The upkeep is not urgent, and a promotion would have to wait for it.
     if (site.may_act() && site.context.action() == "monitor" && site.server.find() &&
         (condition.phase == Phase::streaming || !condition.is_busy)) {

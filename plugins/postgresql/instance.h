@@ -49,11 +49,13 @@ class Instance {
   void look_at_server(Site& site, Condition& condition);
   void look_at_primary(Site& site, Condition& condition);
   void look_at_standby(Site& site, Condition& condition);
+  void let_primary_go_first(const Site& site, Condition& condition);
   void tidy(const Site& site, Condition& condition);
   void stop_server(Site& site);
 
   Running running_;
   Launcher launcher_;
+  Clock::time_point head_start_end_ = {};  ///< see let_primary_go_first()
 };
 
 }  // namespace mainstay::postgresql

@@ -119,6 +119,15 @@ def test_interrupted_promotion_keeps_the_wal_of_a_recent_timeline(start_postgres
     assert cluster.sql(cluster.wait_until_healthy(), "SELECT n FROM written") == "1"
 
 
+def test_restart_keeps_a_primary_that_starts_slowly(start_postgresql):
+    cluster = start_postgresql()
+    server = f"{DEBIAN.bindir}/postgres"
+    cluster.run("node1", f"mv {server} {server}.real && printf '#!/bin/bash\\n[[ $* = *hot_standby* ]] && sleep 1\\n"
+                         f"exec -a {server} {server}.real \"$@\"\\n' >{server} && chmod 755 {server}")
+    cluster.mainstay("resource restart db-clone")
+    assert cluster.wait_until_healthy() == "node1"
+
+
 def test_limits_can_be_raised_and_lowered(start_postgresql):
     cluster = start_postgresql()
     cluster.configure("node1", "max_connections = 150")
