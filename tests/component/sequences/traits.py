@@ -28,7 +28,8 @@ EXPECTED = {"bookworm": BOOKWORM, "trixie": TRIXIE, "sid": SID}
 
 def differences(build, suite, scripts):
     command = [f"{build}/bin/mainstay-agent-host", "--catalog", f"{build}/lib/mainstay/agents"]
-    agents = apart(scripts, lambda: json.loads(subprocess.check_output(command, env=ENVIRONMENT))["agents"])
+    catalog = apart(scripts, lambda: json.loads(subprocess.check_output(command, env=ENVIRONMENT)))
+    agents = catalog["agents"] + catalog["partial"]
     assert set(SID) <= {agent["type"] for agent in agents}
     return [f"{suite}: {agent['type']} has the traits '{agent['script_traits']}' instead of '{expected}'" for agent in agents
             if agent["script_traits"] != (expected := EXPECTED[suite].get(agent["type"], ""))]
