@@ -102,17 +102,41 @@ pugi::xml_node section(const cib::Document& cib, const char* name) {
   return cib.root().child("configuration").child(name);
 }
 
+namespace {
+
+bool owns_its_id(const pugi::xml_node& node) {
+  // A reference carries somebody else's id.
+  const std::string_view name = node.name();
+  const bool is_reference = name == "resource_ref" || name == "obj_ref" ||
+                            (name == "role" && std::string_view(node.parent().name()) != "acls");
+  // The entry of a remote node has the ID of its connection.
+  const bool is_remote =
+      name == "node" && node.attribute("type").value() == std::string_view("remote");
+  return !is_reference && !is_remote;
+}
+
+}  // namespace
+
 pugi::xml_node find_by_id(const cib::Document& cib, const std::string& id) {
   return cib.root().child("configuration").find_node([&](const pugi::xml_node& node) {
-    // A reference carries somebody else's id.
-    const std::string_view name = node.name();
-    const bool is_reference = name == "resource_ref" || name == "obj_ref" ||
-                              (name == "role" && std::string_view(node.parent().name()) != "acls");
-    // The entry of a remote node has the ID of its connection.
-    const bool is_remote =
-        name == "node" && node.attribute("type").value() == std::string_view("remote");
-    return !is_reference && !is_remote && id == node.attribute("id").value();
+    return id == node.attribute("id").value() && owns_its_id(node);
   });
+}
+
+bool FreshIds::is_taken(const std::string& id) {
+  constexpr int kWalks = 4;
+  if (++searches_ <= kWalks) {
+    return static_cast<bool>(find_by_id(cib_, id));
+  }
+  if (searches_ == kWalks + 1) {
+    cib_.root().child("configuration").find_node([this](const pugi::xml_node& node) {
+      if (owns_its_id(node)) {
+        taken_.insert(node.attribute("id").value());
+      }
+      return false;
+    });
+  }
+  return taken_.contains(id);
 }
 
 bool is_resource(const pugi::xml_node& element) {
@@ -133,7 +157,7 @@ pugi::xml_node resource_below(const pugi::xml_node& parent, const std::string& i
     if (id == child.attribute("id").value() && is_resource(child)) {
       return child;
     }
-    if (!is_kind(child, "primitive")) {
+    if (std::string_view(child.name()) != "primitive") {
       if (const pugi::xml_node found = resource_below(child, id)) {
         return found;
       }
@@ -172,7 +196,7 @@ std::string free_id(const cib::Document& cib, const std::string& wanted) {
 
 std::string FreshIds::next(const std::string& wanted) {
   std::string id = wanted;
-  for (int suffix = 1; given_.contains(id) || find_by_id(cib_, id); ++suffix) {
+  for (int suffix = 1; given_.contains(id) || is_taken(id); ++suffix) {
     id = formatted("{}-{}", wanted, suffix);
   }
   given_.insert(id);
@@ -235,12 +259,19 @@ void append_nvpairs(pugi::xml_node parent, const char* set_tag, const std::strin
 void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_node& owner,
                  const char* set_tag, const std::string& set_id, const Options& values,
                  SetChoice choice, NewSet place) {
+  FreshIds ids(cib);
+  set_nvpairs(change, ids, owner, set_tag, set_id, values, choice, place);
+}
+
+void set_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& owner,
+                 const char* set_tag, const std::string& set_id, const Options& values,
+                 SetChoice choice, NewSet place) {
   const pugi::xml_node set = choice == SetChoice::first
                                  ? owner.child(set_tag)
                                  : owner.find_child_by_attribute(set_tag, "id", set_id.c_str());
   if (!set) {
     pugi::xml_document scratch;
-    append_nvpairs(scratch.root(), set_tag, free_id(cib, set_id), values);
+    append_nvpairs(scratch.root(), set_tag, ids.next(set_id), values);
     if (scratch.first_child()) {
       append_in_front(change, owner, scratch.first_child(),
                       place == NewSet::in_front ? owner.first_child() : pugi::xml_node());
@@ -249,7 +280,6 @@ void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_
   }
   auto left = std::distance(set.begin(), set.end());
   cib::Change edits;
-  FreshIds ids(cib);
   for (const auto& [name, value] : values) {
     const pugi::xml_node pair = find_nvpair(set, name);
     cib::Edit edit;

@@ -4,6 +4,8 @@
 
 #include <set>
 #include <string>
+#include <string_view>
+#include <unordered_set>
 #include <vector>
 
 #include "core/cib/document.h"
@@ -46,8 +48,13 @@ class FreshIds {
   std::string next(const std::string& wanted);
 
  private:
+  bool is_taken(const std::string& id);
+
   const cib::Document& cib_;
   std::set<std::string> given_;
+  /// Filled when several searches have walked the configuration.
+  std::unordered_set<std::string_view> taken_;
+  int searches_ = 0;
 };
 
 /// `text` without what an id may not hold: "D[0-9]" becomes "D0-9".
@@ -71,6 +78,10 @@ enum class NewSet { last, in_front };  ///< of what else the owner has
 void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_node& owner,
                  const char* set_tag, const std::string& set_id, const Options& values,
                  SetChoice choice = SetChoice::first, NewSet place = NewSet::last);
+/// The same for one of many owners, whose new IDs all come from `ids`.
+void set_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& owner,
+                 const char* set_tag, const std::string& set_id, const Options& values,
+                 SetChoice choice, NewSet place);
 
 /// Appends <set_tag id=set_id> with one nvpair per value. Nothing if there is none.
 void append_nvpairs(pugi::xml_node parent, const char* set_tag, const std::string& set_id,

@@ -66,7 +66,7 @@ Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, co
   return found;
 }
 
-void set_first_meta(CibChange& change, const cib::Document& cib, const pugi::xml_node& resource,
+void set_first_meta(CibChange& change, FreshIds& ids, const pugi::xml_node& resource,
                     const Options& values) {
   const bool adds =
       std::ranges::any_of(values, [](const auto& each) { return !each.second.empty(); });
@@ -83,7 +83,7 @@ void set_first_meta(CibChange& change, const cib::Document& cib, const pugi::xml
     change.edits.push_back(edit);
     return;
   }
-  set_nvpairs(change.edits, cib, resource, "meta_attributes", id_of(resource) + "-meta_attributes",
+  set_nvpairs(change.edits, ids, resource, "meta_attributes", id_of(resource) + "-meta_attributes",
               values, SetChoice::first, NewSet::in_front);
 }
 
@@ -204,6 +204,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids)
     return resources.error();
   }
   CibChange change;
+  FreshIds fresh(cib);
   std::vector<pugi::xml_node> done;
   for (const pugi::xml_node resource : *resources) {
     change.expected.push_back({id_of(resource), Expectation::Kind::runs});
@@ -216,7 +217,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids)
     for (const pugi::xml_node target : targets) {
       if (std::find(done.begin(), done.end(), target) == done.end()) {
         done.push_back(target);
-        set_first_meta(change, cib, target, {{"target-role", ""}, {kPauseMark, ""}});
+        set_first_meta(change, fresh, target, {{"target-role", ""}, {kPauseMark, ""}});
       }
     }
   }
@@ -230,9 +231,10 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
     return resources.error();
   }
   CibChange change;
+  FreshIds fresh(cib);
   Strings disabled;
   for (const pugi::xml_node resource : *resources) {
-    set_first_meta(change, cib, resource, {{"target-role", "Stopped"}, {kPauseMark, ""}});
+    set_first_meta(change, fresh, resource, {{"target-role", "Stopped"}, {kPauseMark, ""}});
     change.expected.push_back({id_of(resource), Expectation::Kind::stopped});
     disabled.push_back(id_of(resource));
   }
@@ -257,8 +259,9 @@ Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
     return resources.error();
   }
   CibChange change;
+  FreshIds fresh(cib);
   for (const pugi::xml_node resource : *resources) {
-    set_first_meta(change, cib, resource, paused(pause_state_of(resource), procedure).values());
+    set_first_meta(change, fresh, resource, paused(pause_state_of(resource), procedure).values());
   }
   change.warnings = loss_of_fencing(cib, ids);
   return change;
@@ -267,8 +270,9 @@ Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
 CibChange resume_resource(const cib::Document& cib, const std::string& id,
                           const PauseState& before) {
   CibChange change;
+  FreshIds fresh(cib);
   if (const pugi::xml_node resource = find_resource(cib, id)) {
-    set_first_meta(change, cib, resource, resumed(pause_state_of(resource), before).values());
+    set_first_meta(change, fresh, resource, resumed(pause_state_of(resource), before).values());
   }
   return change;
 }
@@ -279,6 +283,7 @@ Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids,
     return resources.error();
   }
   CibChange change;
+  FreshIds fresh(cib);
   std::vector<pugi::xml_node> done;
   for (const pugi::xml_node resource : *resources) {
     auto targets = with_surroundings(resource, true);
@@ -287,7 +292,7 @@ Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids,
     for (const pugi::xml_node target : targets) {
       if (std::find(done.begin(), done.end(), target) == done.end()) {
         done.push_back(target);
-        set_first_meta(change, cib, target, {{"is-managed", ""}});
+        set_first_meta(change, fresh, target, {{"is-managed", ""}});
       }
     }
     if (monitors) {
@@ -303,11 +308,12 @@ Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& id
     return resources.error();
   }
   CibChange change;
+  FreshIds fresh(cib);
   for (const pugi::xml_node resource : *resources) {
     for (const pugi::xml_node member : with_members(resource)) {
       // Not a group or clone, whose members could then not be managed again one by one.
       if (is_kind(member, "primitive") || is_kind(member, "bundle")) {
-        set_first_meta(change, cib, member, {{"is-managed", "false"}});
+        set_first_meta(change, fresh, member, {{"is-managed", "false"}});
         if (monitors) {
           enable_monitors(change, member, false);
         }
