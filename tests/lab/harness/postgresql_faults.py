@@ -71,7 +71,8 @@ def _command(arguments: str, undo: str, cluster: PostgresqlCluster, node: str) -
 
 
 def _move(cluster: PostgresqlCluster, node: str) -> End:
-    """To the node, or away from it if it is the primary."""
+    """To the node, or away from it if it is the primary. An earlier fault bans the address until self-healing clears its failure."""
+    poll("the end of the bans", lambda: "db-vip cannot run on" not in cluster.mainstay("status"), HEALING_S, 1)
     return _command(f"resource move db-clone {'' if node == cluster.primary() else node} --promoted", "", cluster, node)
 
 
