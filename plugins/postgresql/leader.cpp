@@ -82,9 +82,12 @@ std::optional<Replica> Leader::judge(const Site& site, Session& session, const s
   }
   const bool is_stalled = sender.flushed < flushed_ &&
                           stalls_[node].observe(formatted("{}", sender.flushed)) >= kLongestStall;
-  const bool is_lost = peer.state == agent::NodeState::offline || is_stalled;
-  if (is_lost && sender.flushed != 0 && site.may_act()) {
-    // It would occupy the slot until wal_sender_timeout.
+  const bool is_offline = peer.state == agent::NodeState::offline;
+  const bool is_lost = is_offline || is_stalled;
+  // A dead connection would occupy the slot until wal_sender_timeout. But a new one repeats the
+  // current segment without confirming it, so a replica outside the list must get that time.
+  const bool is_listed = std::ranges::count(names_in(list_), name_for(node)) > 0;
+  if ((is_offline || (is_stalled && is_listed)) && sender.flushed != 0 && site.may_act()) {
     session.query(formatted("SELECT pg_terminate_backend({})", sender.pid),
                   site.limit(kQueryPatience));
   }

@@ -22,10 +22,13 @@ def add_ballast(cluster: PostgresqlCluster, primary: str) -> None:
 
 
 def crash_with_diverged_data(cluster: PostgresqlCluster, primary: str) -> None:
-    """Stops the WAL senders, changes the ballast without waiting for a replica, and kills the postmaster."""
-    cluster.run(primary, f"kill -STOP {' '.join(cluster.sql(primary, 'SELECT pid FROM pg_stat_replication').split())}")
-    cluster.sql(primary, "SET synchronous_commit = local; UPDATE ballast SET n = -n WHERE n % 10 = 0")
-    cluster.signal_postmaster(primary)
+    """Stops the WAL senders, changes the ballast without waiting for a replica, and kills the postmaster.
+
+    One session does all that, because a replica leaves the synchronous set if its sender is stopped for 5 s."""
+    senders = " ".join(cluster.sql(primary, "SELECT pid FROM pg_stat_replication").split())
+    cluster.sql(primary, "SET synchronous_commit = local; BEGIN; UPDATE ballast SET n = -n WHERE n % 10 = 0;\n"
+                         f"\\! kill -STOP {senders}\nUPDATE ballast SET n = -n WHERE n % 100 = 1; COMMIT;\n"
+                         "\\! kill -KILL $(head -1 $PGDATA/postmaster.pid)")
 
 
 def begin_rewind(cluster: PostgresqlCluster, primary: str, seconds: float) -> bool:

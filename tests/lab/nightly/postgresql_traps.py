@@ -5,6 +5,7 @@ import os
 
 import pytest
 
+from harness.network import SERVICE
 from harness.postgresql_cluster import DEBS, NOTE
 from harness.postgresql_layouts import DEBIAN
 from harness.postgresql_writers import PostgresqlWriters
@@ -117,6 +118,19 @@ def test_interrupted_promotion_keeps_the_wal_of_a_recent_timeline(start_postgres
         host.power_off()
     cluster.lab.boot_all()
     assert cluster.sql(cluster.wait_until_healthy(), "SELECT n FROM written") == "1"
+
+
+def test_replica_reconnects_over_a_slow_network(start_postgresql):
+    """A new connection repeats the current WAL segment, and confirms nothing meanwhile."""
+    cluster = start_postgresql(replication_network=f"{SERVICE}.0/24")
+    cluster.sql("node1", f"{SWITCH_WAL} SELECT pg_logical_emit_message(true, 'test', repeat('x', 14000000))")
+    cluster.run("node1", "tc qdisc add dev eth1 root tbf rate 8mbit burst 32k latency 100ms")
+    cluster.run("node2", f"kill {process(cluster, 'node2', 'walreceiver')}")
+    cluster.sql("node1", "INSERT INTO written VALUES (1)")
+    cluster.wait_for_sql("node2", "SELECT n FROM written", "1")
+    assert cluster.wait_until_healthy() == "node1"
+    ended = cluster.run("node1", "grep -h 'mainstay_ha_node2.*terminating connection' /var/log/postgresql/*.log", check=False).out
+    assert len(ended.splitlines()) <= 1, "only the connection for which commits waited may be ended"
 
 
 def test_restart_keeps_a_primary_that_starts_slowly(start_postgresql):
