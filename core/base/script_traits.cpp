@@ -2,6 +2,7 @@
 #include "core/base/script_traits.h"
 
 #include <algorithm>
+#include <cstring>
 
 namespace mainstay::script_traits {
 namespace {
@@ -37,11 +38,13 @@ bool is_of_type(const Trait& trait, std::string_view type) {
 
 bool Trait::is_in(std::string_view script) const {
   const std::string_view first = code.substr(0, code.find_first_of(kLayout));
-  for (auto at = script.find(first); at != std::string_view::npos;
-       at = script.find(first, at + 1)) {
-    if (begins_with_code(script.substr(at), code)) {
+  // Monitors search scripts, and memmem is several times faster than string_view::find.
+  while (const void* found = ::memmem(script.data(), script.size(), first.data(), first.size())) {
+    script.remove_prefix(static_cast<std::size_t>(static_cast<const char*>(found) - script.data()));
+    if (begins_with_code(script, code)) {
       return true;
     }
+    script.remove_prefix(1);
   }
   return false;
 }

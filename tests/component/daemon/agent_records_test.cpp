@@ -127,6 +127,15 @@ TEST_F(RecordingAgent, RunsACommandOnlyWithItsArgumentsAndAConfirmation) {
               ContainsRegex("audit .*begin the action write of " + id_ + ". result=done"));
 }
 
+TEST_F(RecordingAgent, UsesTheSocketOfTheCommandLine) {
+  create();
+  const Answer answer = call(formatted(
+      "MAINSTAY_SOCKET={} MAINSTAY_LIBEXEC={} {}/mainstay --socket {} resource action {} write "
+      "value=one --yes",
+      path("no.sock"), path("bin"), MAINSTAY_PROGRAM_DIRECTORY, path("run/mainstayd.sock"), id_));
+  EXPECT_THAT(succeed("resource record"), HasSubstr("\nvalue=one\n")) << answer.text;
+}
+
 TEST_F(RecordingAgent, WritesOnlyTheVersionThatItHasRead) {
   create();
   const std::string shown = succeed("resource record");
