@@ -175,6 +175,11 @@ int run(const Choice& choice) {
                  "' is not available through the REST API or the web UI, because it accesses local "
                  "files or other hosts. Run it in a shell on a node"));
   }
+  // Agents that this program runs must use the same daemon. The check above reads the old value.
+  if (!invocation.socket.empty()) {
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
+    ::setenv("MAINSTAY_SOCKET", invocation.socket.c_str(), 1);
+  }
   if (const auto end = look_for_repetition(invocation)) {
     return *end;
   }
@@ -329,11 +334,6 @@ int run_command_line(int argc, char** argv) {
   choice.invocation.may_begin_cib_file = choice.command->run.supports_dry_run;
   if (const std::string wrong = wait_error(choice.invocation); !wrong.empty()) {
     return print_usage_error(wrong);
-  }
-  if (!choice.invocation.socket.empty()) {
-    // Agents that this program runs read their records from the same daemon.
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-    ::setenv("MAINSTAY_SOCKET", choice.invocation.socket.c_str(), 1);
   }
   const int exit_code = run(choice);
   update_pcsd_files(choice);
