@@ -105,7 +105,7 @@ pugi::xml_node section(const cib::Document& cib, const char* name) {
 namespace {
 
 bool owns_its_id(const pugi::xml_node& node) {
-  // A reference carries somebody else's id.
+  // A reference has the ID of another element.
   const std::string_view name = node.name();
   const bool is_reference = name == "resource_ref" || name == "obj_ref" ||
                             (name == "role" && std::string_view(node.parent().name()) != "acls");
