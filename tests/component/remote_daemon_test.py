@@ -81,38 +81,44 @@ class RemoteDaemon(unittest.TestCase):
     def agent_tool(self, line, **options):
         return self.tool(line, environment={"OCF_RESOURCE_INSTANCE": "A"}, **options)
 
-    def fill_copies(self):
-        for line in "cibadmin -Q", "crm_node -l", "crm_node -l", "crm_node -l":  # The requests of each copy precede the last on the link.
-            self.agent_tool(line)
+    def read_as_agent(self, pool, lines):
+        return [pool.submit(lambda line=line: self.agent_tool(line, check=False).stdout) for line in lines]
 
     @contextlib.contextmanager
-    def silent_cluster(self):
-        """Yields a pool for the commands that wait."""
-        self.cluster.processes["node1"].send_signal(signal.SIGSTOP)
+    def silent_cluster(self, *reads):
+        """Pauses node1 at a moment when the copies of far1 answer these reads. Yields a pool for the commands that wait.
+
+        A copy is empty between the report of a change and the next read of the status. Only a silent cluster shows that.
+        """
+        node = self.cluster.processes["node1"]
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            def pause_with_copies():
+                node.send_signal(signal.SIGCONT)
+                expected = [each.result() for each in self.read_as_agent(pool, reads)]
+                self.assertNotIn("", expected)
+                node.send_signal(signal.SIGSTOP)
+                answers = self.read_as_agent(pool, reads)
+                return not concurrent.futures.wait(answers, 3).not_done and [each.result() for each in answers] == expected
+
             try:
+                self.assertTrue(any(pause_with_copies() for _ in range(10)), "the remote node keeps no copy of the status")
                 yield pool
             finally:
-                self.cluster.processes["node1"].send_signal(signal.SIGCONT)
+                node.send_signal(signal.SIGCONT)
 
     def test_tools_do_not_wait_for_a_silent_cluster(self):
         self.cluster.run("node", "attribute", "node1", "rack=1")
         self.cluster.run("-n", "score", "-U", "1", tool="attrd_updater")
-        self.fill_copies()
+        for line in SCORE + "-Gq", "cibadmin -Q":  # The first read starts a copy, which must follow the next change.
+            self.agent_tool(line)
         self.cluster.run("-n", "score", "-U", "2", "--wait=cluster", tool="attrd_updater")
-        self.fill_copies()
-
-        def reads():
-            return ([self.tool(line).stdout for line in (SCORE + "-Gq", "attrd_updater -Q -A -n score", "crm_node -l")]
-                    + [self.agent_tool(line).stdout for line in ("cibadmin -Q", "crm_resource -r A --locate")])
-
-        before = reads()
-        self.assertEqual(before[0], "2\n")
-        with self.silent_cluster() as pool:
+        with self.silent_cluster(SCORE + "-Gq", "cibadmin -Q", "crm_resource -r A --locate") as pool:
             # The copy already has this value, but only the cluster can confirm a permanent write.
             waiting = [pool.submit(self.agent_tool, "crm_attribute -N node1 -l forever -n rack -v 1"),
                        pool.submit(self.agent_tool, "crm_node -q"), pool.submit(self.tool, "crm_mon -1")]
-            self.assertEqual(reads(), before)
+            self.assertEqual(self.tool(SCORE + "-Gq").stdout, "2\n")
+            self.assertIn('host="node1" value="2"', self.tool("attrd_updater -Q -A -n score").stdout)
+            self.assertIn("node1", self.tool("crm_node -l").stdout)
             for value in 3, 4:
                 self.tool(SCORE + f"-v {value}")
             self.assertEqual([each.done() for each in waiting], [False] * 3)
@@ -123,8 +129,8 @@ class RemoteDaemon(unittest.TestCase):
 
     def test_only_the_cluster_confirms_a_ticket(self):
         self.cluster.run("-t", "site", "--grant", "--force", tool="crm_ticket")
-        self.fill_copies()
-        with self.silent_cluster() as pool:
+        self.agent_tool("cibadmin -Q")  # This starts the copy that has the ticket.
+        with self.silent_cluster("crm_node -l") as pool:
             waiting = [pool.submit(self.agent_tool, line) for line in ("crm_ticket -t site -G granted", "cibadmin -Q")]
             for _ in range(3):  # These take longer than an answer from the copy.
                 self.agent_tool("crm_node -l")
@@ -133,9 +139,9 @@ class RemoteDaemon(unittest.TestCase):
 
     def test_tools_do_not_wait_for_a_restart_of_the_cluster_node(self):
         self.tool(SCORE + "-v 1")
-        self.fill_copies()
-        self.cluster.processes["node1"].kill()
-        self.cluster.processes["node1"].wait()
+        with self.silent_cluster(SCORE + "-Gq", "crm_resource -r A --locate"):
+            self.cluster.processes["node1"].kill()
+            self.cluster.processes["node1"].wait()
         self.assertEqual(self.agent_tool(SCORE + "-Gq").stdout, "1\n")
         self.assertIn("far1", self.agent_tool("crm_resource -r A --locate").stdout)
         self.agent_tool(SCORE + "-v 2")
