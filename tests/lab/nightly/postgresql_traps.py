@@ -2,6 +2,7 @@
 """Behavior of PostgreSQL that makes a simple agent lose commits or require an administrator."""
 
 import os
+import re
 
 import pytest
 
@@ -130,7 +131,8 @@ def test_replica_reconnects_over_a_slow_network(start_postgresql):
     cluster.wait_for_sql("node2", "SELECT n FROM written", "1")
     assert cluster.wait_until_healthy() == "node1"
     ended = cluster.run("node1", "grep -h 'mainstay_ha_node2.*terminating connection' /var/log/postgresql/*.log", check=False).out
-    assert len(ended.splitlines()) <= 1, "only the connection for which commits waited may be ended"
+    # A sender that cannot deliver its last message is ended again, and logs that again.
+    assert len(set(re.findall(r"\[(\d+)\]", ended))) <= 1, "only the connection for which commits waited may be ended"
 
 
 def test_restart_keeps_a_primary_that_starts_slowly(start_postgresql):
