@@ -75,8 +75,8 @@ class Events:
     def next_version(self):
         while True:
             line = self.response.readline().decode()
-            if line.startswith("data: "):
-                return json.loads(line[6:])["version"]
+            if line == "event: changed\n":  # The stream also has regular signs of life.
+                return json.loads(self.response.readline().decode().removeprefix("data: "))["version"]
             if not line:
                 raise AssertionError("the stream has ended")
 
