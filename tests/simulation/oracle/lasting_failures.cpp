@@ -56,7 +56,8 @@ void LastingFailures::add_lasting(const std::string& resource, TimePoint after) 
 void LastingFailures::on_fault(TimePoint end) {
   had_fault_ = true;
   if (overlooks_failures(world_.scenario)) {
-    require_cleanup(end);
+    // The service of an interrupted start may come up later, and only a probe after that finds it.
+    require_cleanup(std::max(end, last_start_));
   }
 }
 
@@ -64,6 +65,7 @@ void LastingFailures::on_action(const Node& node, const model::ActionRequest& re
                                 const model::ActionOutcome& outcome) {
   const std::string& action = request.action;
   const TimePoint end = world_.loop.now() + outcome.took;
+  last_start_ = action == "start" ? std::max(last_start_, end) : last_start_;
   const bool failed = outcome.exit_code != model::kOcfOk;
   const bool blocks = action == "stop" && !can_fence(world_.scenario);
   const bool bans = action == "start" && keeps_bans(world_.scenario) &&

@@ -50,6 +50,7 @@ class LastingFailures {
   Names failed_;            ///< The resources with any failure.
   TimePoint last_failure_;  ///< The end of the last action that requires a cleanup.
   TimePoint needed_since_;
+  TimePoint last_start_;  ///< The end of the last start.
   std::map<std::string, NodeSet> unanswered_starts_;
   int cleanups_ = 0;
   bool had_fault_ = false;
