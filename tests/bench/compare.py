@@ -88,12 +88,15 @@ class Cluster:
 
         return node_in(self.await_status(node_in))
 
-    def configure(self, text: str) -> None:
-        self.resources = re.findall(r'<primitive id="(\w+)"', text)
+    def push(self, text: str) -> None:
         with open(self.first.root + "/root/compare.xml", "w", encoding="utf-8") as file:
             file.write(text)
         self.await_status(lambda status: "Online: [ node1 node2 ]" in status)
         self.first.run(f"{self.manager.push} /root/compare.xml")
+
+    def configure(self, text: str) -> None:
+        self.resources = re.findall(r'<primitive id="(\w+)"', text)
+        self.push(text)
         self.await_status(lambda status: "Web" in self.resources or "Web" not in status)
         self.home()
 
