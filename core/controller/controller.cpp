@@ -146,6 +146,7 @@ void Controller::State::dispatch(const Event& event) {
   std::visit(Overloaded{[&](const ViewChanged& changed) {
                           join_.change_view(changed.view);
                           records_.may_differ();
+                          local_actions_.note_surprise();
                         },
                         [&](const Disconnected& lost) { disconnect(lost); },
                         [&](const Resumed&) { contact_.resume(); },
@@ -199,7 +200,7 @@ void Controller::State::dispatch(const Event& event) {
                         [&](const ClientGone& gone) { clients_.forget(gone.request); },
                         [&](const ShutdownRequested&) { departure_.request(); },
                         [&](const HandingOver&) {
-                          transport_.close_batch();
+                          transport_.release_batch();
                           recorder_.hand_over(dc_.owed());
                         },
                         [&](const LinkFrame& frame) { sessions_.on(frame); },
@@ -238,8 +239,8 @@ void Controller::State::fire(std::uint64_t timer) {
     case Timer::remote_heartbeat:
       remotes_.beat();
       break;
-    case Timer::result_batch:
-      transport_.close_batch();
+    case Timer::batch:
+      transport_.release_batch();
       break;
     case Timer::record_store:
       records_.end_pause();

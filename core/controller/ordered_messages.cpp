@@ -17,6 +17,13 @@ bool is_routine(const Message& message) {
                             RemoteUnreachable, Barrier, Stored, RecordMessage>(message);
 }
 
+/// The messages of a transition that runs as planned.
+bool is_planned(const Message& message) {
+  const auto* result = std::get_if<OperationResult>(&message);
+  return result != nullptr ? is_expected(*result) || is_handed_back(*result)
+                           : holds_one_of<RunActions, OperationCancelled>(message);
+}
+
 /// After a mass failure, thousands of these arrive together.
 bool concerns_failure(const Message& message) {
   const auto* const attribute = std::get_if<NodeAttribute>(&message);
@@ -70,7 +77,11 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
     }
     observe(from, envelope);
   }
+  const std::uint64_t position = replica_.position();
   apply(from, envelope.sent, envelope.message);
+  if (replica_.position() != position && !is_planned(envelope.message)) {
+    local_actions_.note_surprise();
+  }
   remote_handler_.apply_connection_results(envelope.sent);
 }
 

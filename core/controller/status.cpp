@@ -57,7 +57,9 @@ ClusterInfo Controller::State::info() const {
   }
   info.idle = node_.is_idle();
   for (const auto& [key, action] : node_.in_flight()) {
-    info.in_flight.push_back(describe(action));
+    if (!awaits_start(action, node_.in_flight())) {
+      info.in_flight.push_back(describe(action));
+    }
   }
   for (const auto& [target, fencing] : node_.fencings().running()) {
     info.fencings.push_back(fencing);

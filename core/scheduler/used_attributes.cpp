@@ -2,15 +2,27 @@
 // Each name that the scheduler looks up in NodeState::attributes must be covered here.
 #include "core/scheduler/used_attributes.h"
 
+#include <algorithm>
+#include <array>
 #include <string_view>
 
 #include <pugixml.hpp>
 
-#include "core/cib/value_kind.h"
-
 namespace mainstay::scheduler {
+namespace {
 
-UsedAttributes::UsedAttributes(const cib::Document& document) {
+using namespace std::string_view_literals;
+
+constexpr std::array kNodeControls{"standby"sv,        "maintenance"sv,
+                                   "shutdown"sv,       "terminate"sv,
+                                   "probe_complete"sv, "resource-discovery-enabled"sv};
+constexpr std::array kPrefixes{"#"sv, "master-"sv, "fail-count-"sv, "last-failure-"sv};
+
+}  // namespace
+
+UsedAttributes::UsedAttributes(const cib::Document& document)
+    : named_(kNodeControls.begin(), kNodeControls.end()) {
+  named_.emplace("site-name");
   const auto collect = [this](pugi::xml_node element) {
     for (const pugi::xml_attribute each : element.attributes()) {
       // This covers attribute, score-attribute and node-attribute.
@@ -27,15 +39,24 @@ UsedAttributes::UsedAttributes(const cib::Document& document) {
 }
 
 bool UsedAttributes::contains(const std::string& name) const {
-  return has_pattern_ || named_.contains(name) || controls_node(name) || name == "site-name" ||
-         name.starts_with("#health") || name.starts_with("master-") ||
-         name.starts_with("fail-count-") || name.starts_with("last-failure-");
+  return has_pattern_ || named_.contains(name) ||
+         std::ranges::any_of(kPrefixes,
+                             [&](std::string_view each) { return name.starts_with(each); });
+}
+
+std::vector<std::string> UsedAttributes::prefixes() const {
+  constexpr std::size_t kMaxNames = 100;
+  if (has_pattern_ || named_.size() > kMaxNames) {
+    return {""};
+  }
+  std::vector<std::string> all(named_.begin(), named_.end());
+  all.insert(all.end(), kPrefixes.begin(), kPrefixes.end());
+  return all;
 }
 
 bool controls_node(const std::string& attribute) {
   return (attribute.starts_with('#') && !attribute.starts_with("#health")) ||
-         cib::is_one_of(attribute, {"standby", "maintenance", "shutdown", "terminate",
-                                    "probe_complete", "resource-discovery-enabled"});
+         std::ranges::count(kNodeControls, attribute) > 0;
 }
 
 }  // namespace mainstay::scheduler

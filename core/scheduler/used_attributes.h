@@ -4,6 +4,7 @@
 
 #include <set>
 #include <string>
+#include <vector>
 
 #include "core/cib/document.h"
 
@@ -15,6 +16,8 @@ class UsedAttributes {
   explicit UsedAttributes(const cib::Document& document);
 
   bool contains(const std::string& name) const;
+  /// A short list. Each name that it contains() begins with one of these.
+  std::vector<std::string> prefixes() const;
 
  private:
   std::set<std::string> named_;  ///< by rules and colocations

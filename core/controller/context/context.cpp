@@ -31,37 +31,37 @@ Envelope Context::envelope_of(Message message) const {
 }
 
 /// A join round may admit an older release before the message is delivered.
-bool Context::may_pack() const {
+std::optional<std::string> Context::packed(const Envelope& envelope) const {
   const auto* cluster = place_.in<InCluster>();
-  return cluster != nullptr && !cluster->admission && supports(Feature::packed_messages);
+  return cluster != nullptr && !cluster->admission ? pack(envelope, replica_.level())
+                                                   : std::nullopt;
 }
 
 void Context::send(Message message, bool lasting) {
   const Envelope envelope = envelope_of(std::move(message));
-  std::optional<std::string> packed = may_pack() ? pack(envelope) : std::nullopt;
-  transport_.send(packed ? std::move(*packed) : encode(envelope), lasting);
+  if (const std::optional<std::string> bytes = packed(envelope)) {
+    transport_.send_in_batch(*bytes, false);
+  } else {
+    transport_.send(encode(envelope), lasting);
+  }
 }
 
 void Context::send_edit(cib::Change change) {
   send(EditCib{0, std::move(change), {"mainstayd", "root", self().name}});
 }
 
-/// Each payload makes corosync pass its token around the ring 30 times, whatever its size.
-void Context::send_result(OperationResult result, std::size_t outstanding) {
-  constexpr std::size_t kWorthABatch = 16;
-  constexpr Duration kMaxDelay{20};
-  const bool is_good = (is_expected(result) || has_found_active(result)) &&
-                       result.failure_kind == model::FailureKind::ordinary;
-  const bool is_open = transport_.has_open_batch();
-  if ((!is_open && outstanding < kWorthABatch) || !may_pack() || !is_good) {
-    send(std::move(result));
+void Context::send_within(Message message, Duration patience) {
+  const Envelope envelope = envelope_of(std::move(message));
+  const std::optional<std::string> bytes = packed(envelope);
+  if (!bytes) {
+    transport_.send(encode(envelope));
     return;
   }
-  transport_.send_in_batch(*pack(envelope_of(std::move(result))));
-  if (outstanding == 0) {
-    transport_.close_batch();
-  } else if (!is_open) {
-    arm(result_batch, kMaxDelay);
+  const bool is_first_due = !holds_messages() || now_.steady + patience < batch_due_;
+  transport_.send_in_batch(*bytes, patience > Duration{0});
+  if (holds_messages() && is_first_due) {
+    batch_due_ = now_.steady + patience;
+    emit(ArmTimer{batch, batch_due_});
   }
 }
 

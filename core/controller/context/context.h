@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -41,7 +42,7 @@ enum Timer : std::uint64_t {
   remote_review,
   remote_deadline,
   remote_heartbeat,
-  result_batch,
+  batch,
   late_record,
   setbacks,
   attribute_answer,
@@ -90,9 +91,11 @@ class Context {
   void send(Message message, bool lasting = true);
   /// The same for a change of the CIB that no client has requested.
   void send_edit(cib::Change change);
-  /// The same for a result. If many other results of this node are `outstanding`, a good one waits
-  /// for them, at most until Timer::result_batch.
-  void send_result(OperationResult result, std::size_t outstanding);
+  /// The same for a message that may wait so long for others to share its payload. Each payload
+  /// makes corosync pass its token around the ring 30 times, whatever its size.
+  void send_within(Message message, Duration patience);
+  /// Whether a message of send_within() is waiting.
+  bool holds_messages() const { return transport_.holds_batch(); }
   void emit(std::vector<Effect> effects);
   /// The Effect is made in its place.
   template <class Kind>
@@ -109,12 +112,13 @@ class Context {
 
  private:
   Envelope envelope_of(Message message) const;
-  bool may_pack() const;
+  std::optional<std::string> packed(const Envelope& envelope) const;
 
   const Place& place_;
   const Replica& replica_;
   Transport& transport_;
   Now now_{};
+  TimePoint batch_due_{};  ///< while holds_messages()
   std::vector<Effect> out_;
   PeerClocks clocks_;
 };

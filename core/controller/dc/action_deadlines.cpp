@@ -37,7 +37,7 @@ void ActionDeadlines::watch(Context& node) {
   // Both are in the order of their keys, and this follows every message: one walk, no search.
   auto known = deadlines_.begin();
   for (const auto& [key, action] : node.in_flight()) {
-    if (delayed.contains(action.node)) {
+    if (delayed.contains(action.node) || awaits_start(action, node.in_flight())) {
       continue;
     }
     int order = 1;

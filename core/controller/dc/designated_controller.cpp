@@ -35,12 +35,20 @@ std::size_t limit_of(const cib::Document& cib, const std::string& option, std::s
   return value == 0 ? fallback : std::min(value, fallback);
 }
 
-ActionBudget budget_of(const Context& node) {
+ActionBudget budget_of(const Context& node, const QuickActions& quick) {
   const cib::Document& cib = node.cib();
+  const auto is_set = [&](const std::string& option) {
+    return limit_of(cib, option, ActionBudget::kNoLimit) != ActionBudget::kNoLimit;
+  };
+  const bool is_throttled =
+      leading_number<int>(cib::cluster_option(cib, "load-threshold")).value_or(0) > 0;
+  // An administrator's limit counts every action in full.
+  const bool is_exact = is_set("batch-limit") || is_set("node-action-limit") || is_throttled;
   ActionBudget budget(limit_of(cib, "batch-limit", kBatchLimit),
                       limit_of(cib, "node-action-limit", kNodeLimit), node.in_flight(),
-                      limit_of(cib, "migration-limit", ActionBudget::kNoLimit));
-  if (leading_number<int>(cib::cluster_option(cib, "load-threshold")).value_or(0) > 0) {
+                      limit_of(cib, "migration-limit", ActionBudget::kNoLimit),
+                      is_exact ? nullptr : &quick);
+  if (is_throttled) {
     for (const auto& [name, attributes] : node.attributes().private_values()) {
       if (const auto limit = attributes.find(model::kActionLimitAttribute);
           limit != attributes.end()) {
@@ -49,6 +57,14 @@ ActionBudget budget_of(const Context& node) {
     }
   }
   return budget;
+}
+
+/// The start of a promotable instance sets its score, and the next plan may require another
+/// monitor.
+bool may_chain_monitors(const Context& node, const DispatchedAction& action) {
+  return action.task == Task::start && node.supports(Feature::chained_monitors) &&
+         !is_of_connection(action) && !action.meta.contains("promoted-max") &&
+         node.nodes().find(action.node) != nullptr;
 }
 
 }  // namespace
@@ -135,17 +151,19 @@ void DesignatedController::hold_starts(bool holds) {
   }
 }
 
+const scheduler::UsedAttributes& DesignatedController::used_attributes() {
+  std::optional<scheduler::UsedAttributes>& cache = term_->used_attributes;
+  return cache ? *cache : cache.emplace(node_.cib());
+}
+
 void DesignatedController::attribute_changed(const std::string& node, const std::string& name) {
   if (!term_) {
     return;
   }
-  if (!term_->used_attributes) {
-    term_->used_attributes.emplace(node_.cib());
-  }
   // The first attribute of an unknown node creates its node_state.
   const bool changes_node =
       scheduler::controls_node(name) || !cib::has_recorded_state(node_.cib(), node);
-  if (!changes_node && !term_->used_attributes->contains(name)) {
+  if (!changes_node && !used_attributes().contains(name)) {
     return;
   }
   term_->transitions.abort();
@@ -166,6 +184,13 @@ void DesignatedController::take_result(const OperationResult& result) {
   if (!term_) {
     return;
   }
+  if (is_handed_back(result)) {
+    if (!term_->transitions.take_back(result.action.key)) {
+      finish(result.action.key, true);  // The plan that has replaced its transition waits for it.
+    }
+    return;
+  }
+  term_->quick_actions.note(result);
   // The result of a notification is ignored, because failed instances are also notified.
   const bool is_planned = result.action.task == Task::notify
                               ? result.status != model::OperationStatus::cancelled
@@ -619,7 +644,7 @@ void DesignatedController::dispatch(Transition::Only only) {
   if (due.empty() && std::ranges::none_of(own.transitions, &Transition::has_ready)) {
     return;
   }
-  ActionBudget budget = budget_of(node_);
+  ActionBudget budget = budget_of(node_, own.quick_actions);
   RunActions run;
   for (DispatchedAction& notification : due) {
     if (budget.on(notification.node)) {
@@ -639,7 +664,7 @@ void DesignatedController::dispatch(Transition::Only only) {
   record_owed();
 }
 
-void DesignatedController::add_action(const Transition& transition, Transition::Dispatch next,
+void DesignatedController::add_action(Transition& transition, Transition::Dispatch next,
                                       RunActions& run) {
   const model::GraphAction& action = *next.action;
   Term& own = *term_;
@@ -665,6 +690,13 @@ void DesignatedController::add_action(const Transition& transition, Transition::
   if (is_withdrawal(action.task) && node_.supports(Feature::announced_stops)) {
     if (const std::vector<std::string> later = transition.later_stops(action); !later.empty()) {
       run.actions.back().meta[kLaterStops] = join(later, " ");
+    }
+  }
+  if (may_chain_monitors(node_, run.actions.back())) {
+    const std::string start = run.actions.back().key;
+    for (Transition::Dispatch& monitor : transition.take_monitors_after(action)) {
+      add_action(transition, std::move(monitor), run);
+      run.actions.back().meta[kAfterStart] = start;
     }
   }
 }
@@ -721,8 +753,17 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
     own.announcements = {};  // Their actions were blocked, and may run much later.
     report.waiting.clear();
   }
-  report.position = report.idle ? node_.replica().position() : 0;
-  if (!own.sent_report || !(*own.sent_report == report)) {
+  if (report.idle && node_.supports(Feature::ignored_attributes)) {
+    report.inputs = used_attributes().prefixes();
+  }
+  // The replicas advance the position of the last report themselves if its inputs are unchanged.
+  const std::uint64_t position = report.idle ? node_.replica().position() : 0;
+  const PlanReport& known = node_.replica().report();
+  report.position = own.sent_report && known.inputs && known.position == position
+                        ? own.sent_report->position
+                        : position;
+  if (own.sent_report != report) {
+    report.position = position;
     own.sent_report = report;
     node_.send(report);
   }

@@ -128,6 +128,7 @@ class DesignatedController {
     bool logged = false;                                       ///< its decisions
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
     ActionDeadlines deadlines;
+    QuickActions quick_actions;
     QuorumInfo planned_for;
     std::optional<QuorumInfo> sent_quorum_info;
     std::optional<PlanReport> sent_report;
@@ -154,6 +155,7 @@ class DesignatedController {
   };
 
   void plan_idle_sets();
+  const scheduler::UsedAttributes& used_attributes();
   std::set<std::uint32_t> expected_losses() const;
   bool correct_names();
   bool has_work() const;
@@ -167,7 +169,7 @@ class DesignatedController {
   void note_probed(const planner::Plan& plan);
   bool continues_probes();
   void dispatch(Transition::Only only);
-  void add_action(const Transition& transition, Transition::Dispatch next, RunActions& run);
+  void add_action(Transition& transition, Transition::Dispatch next, RunActions& run);
   void record_owed();
   void report_if_slow(const std::vector<std::string>& silent_hosts);
   void forget_ended_losses();

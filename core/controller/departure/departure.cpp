@@ -68,7 +68,9 @@ std::string Departure::waits_for(const std::string& node) const {
     running.push_back("the power-on of " + target);
   }
   for (const auto& [key, action] : node_.in_flight()) {
-    running.push_back(describe(action));
+    if (!awaits_start(action, node_.in_flight())) {
+      running.push_back(describe(action));
+    }
   }
   if (!running.empty()) {
     return some_of(std::move(running));

@@ -13,7 +13,7 @@
 namespace mainstay::controller {
 
 void ActionHandler::apply(WallTime sent, const RunActions& message) {
-  parts_.local.prepare_refusals(message.actions);
+  parts_.local.prepare(message.actions);
   parts_.replica.apply(message, sent);
   parts_.history.record_withdrawals(message);
   for (const DispatchedAction& action : message.actions) {

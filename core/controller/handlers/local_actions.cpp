@@ -1,14 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/controller/handlers/local_actions.h"
 
+#include <algorithm>
+
 #include "core/base/format.h"
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/cib/unfinished.h"
+#include "core/controller/replica/operation_records.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
+namespace {
+
+/// Most actions of native agents end within this time.
+constexpr Duration kQuickAction{5};
+/// The results of so many actions are worth a longer delay.
+constexpr std::size_t kManyActions = 16;
+constexpr Duration kLongestDelay{20};
+
+}  // namespace
 
 /// The DC may have planned a start before it received the request to shut down.
 bool LocalActions::must_refuse(const DispatchedAction& action) const {
@@ -17,10 +29,18 @@ bool LocalActions::must_refuse(const DispatchedAction& action) const {
           (action.task == Task::start || action.task == Task::promote));
 }
 
-void LocalActions::prepare_refusals(const std::vector<DispatchedAction>& actions) {
+void LocalActions::prepare(const std::vector<DispatchedAction>& actions) {
   for (const DispatchedAction& action : actions) {
-    if (must_refuse(action) && action.node == node_.self().name && !is_of_connection(action) &&
-        (changes_state(action.task) || is_reload(action.task))) {
+    if (action.node != node_.self().name || is_of_connection(action)) {
+      continue;
+    }
+    if (is_chained(action)) {
+      chained_.add(action);
+    } else if (changes_state(action.task)) {
+      hand_back(chained_.release(action.resource).monitors);
+    }
+    // The history must keep the role and the parameters of the running resource.
+    if (must_refuse(action) && (changes_state(action.task) || is_reload(action.task))) {
       node_.send_edit(
           {cib::pending_reversal(node_.cib(), action.node, action.resource, action.key)});
     }
@@ -28,6 +48,9 @@ void LocalActions::prepare_refusals(const std::vector<DispatchedAction>& actions
 }
 
 void LocalActions::run(const DispatchedAction& action) {
+  if (is_chained(action)) {
+    return;
+  }
   if (must_refuse(action)) {
     refuse(action);
     return;
@@ -40,7 +63,11 @@ void LocalActions::run(const DispatchedAction& action) {
     std::vector<Effect> effects;
     OperationCancelled cancelled = parts_.local.cancel(action, effects);
     node_.emit(std::move(effects));
-    node_.send(std::move(cancelled));
+    const auto is_also_here = [&](const auto& entry) {
+      return entry.second.node == action.node && entry.second.task != Task::cancel;
+    };
+    const bool has_company = std::ranges::any_of(node_.in_flight(), is_also_here);
+    node_.send_within(std::move(cancelled), has_company ? kQuickAction : Duration{0});
     return;
   }
   if (action.resource.empty()) {
@@ -52,9 +79,55 @@ void LocalActions::run(const DispatchedAction& action) {
     node_.send(OperationLost{action.key});
     return;
   }
+  begin(action);
+}
+
+void LocalActions::begin(DispatchedAction action) {
+  action.meta.erase(kAfterStart);
+  last_begun_ = node_.now().steady;
   node_.emit(parts_.local.order(action, node_.now().steady));
   if (auto assumed = parts_.local.assumed(action)) {
-    node_.send(std::move(*assumed));
+    report(std::move(*assumed));
+  }
+}
+
+/// Sends a result. The end of a start also decides on its chained monitors.
+void LocalActions::report(OperationResult result) {
+  const auto [monitors, is_outdated] = chained_.release_after(result.action);
+  const bool runs_monitors = is_expected(result) && !is_outdated && !node_.place().is_behind();
+  const Duration patience = runs_monitors && !monitors.empty()
+                                ? std::max(patience_of(result), kQuickAction)
+                                : patience_of(result);
+  node_.send_within(std::move(result), patience);
+  if (!runs_monitors) {
+    hand_back(monitors);
+    return;
+  }
+  for (const DispatchedAction& monitor : monitors) {
+    if (node_.in_flight().contains(monitor.key)) {
+      begin(monitor);
+    }
+  }
+}
+
+/// A good result waits for those that are likely to follow soon.
+Duration LocalActions::patience_of(const OperationResult& result) const {
+  const bool is_good = (is_expected(result) || has_found_active(result)) &&
+                       result.failure_kind == model::FailureKind::ordinary;
+  const std::size_t outstanding = parts_.local.awaited();
+  if (!is_good || outstanding == 0) {
+    return Duration{0};
+  }
+  return outstanding >= kManyActions || node_.holds_messages()
+             ? kLongestDelay
+             : last_begun_ + kQuickAction - node_.now().steady;
+}
+
+void LocalActions::hand_back(const std::vector<DispatchedAction>& monitors) {
+  for (const DispatchedAction& monitor : monitors) {
+    if (node_.in_flight().contains(monitor.key)) {
+      refuse(monitor);
+    }
   }
 }
 
@@ -63,7 +136,7 @@ void LocalActions::refuse(const DispatchedAction& action) {
   OperationResult refused;
   refused.action = action;
   refused.status = model::OperationStatus::cancelled;
-  node_.send(std::move(refused));
+  report(std::move(refused));
 }
 
 void LocalActions::finished(const model::ActionOutcome& outcome) {
@@ -87,7 +160,7 @@ void LocalActions::finished(const model::ActionOutcome& outcome) {
     if (!node_.supports(Feature::full_history)) {
       result->kinds.reset();
     }
-    node_.send_result(std::move(*result), parts_.local.awaited());
+    report(std::move(*result));
   }
 }
 

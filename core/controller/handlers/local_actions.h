@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/controller/departure/departure.h"
+#include "core/controller/local/chained_monitors.h"
 #include "core/controller/storage/live_migrations.h"
 
 namespace mainstay::controller {
@@ -26,11 +27,12 @@ class LocalActions {
   LocalActions(Context& node, Parts parts, std::string uuid)
       : node_(node), parts_(parts), uuid_(std::move(uuid)) {}
 
-  /// Call it before the actions are recorded as pending. One that this node refuses must leave the
-  /// history as it was, with the role and the parameters of the running resource.
-  void prepare_refusals(const std::vector<DispatchedAction>& actions);
+  /// Call it with the actions of a message before they are recorded as pending.
+  void prepare(const std::vector<DispatchedAction>& actions);
   void run(const DispatchedAction& action);
   void finished(const model::ActionOutcome& outcome);
+  /// The replica has changed in a way that may abort the transitions.
+  void note_surprise() { chained_.note_surprise(); }
   /// Probes the `started` resources that have no history and that no plan would probe.
   void probe_forgotten(const std::vector<std::string>& started);
   /// Ends the monitors that the history lacks, and repeats the failures that it has lost. A
@@ -44,12 +46,18 @@ class LocalActions {
  private:
   bool must_refuse(const DispatchedAction& action) const;
   void refuse(const DispatchedAction& action);
+  void begin(DispatchedAction action);
+  void report(OperationResult result);
+  void hand_back(const std::vector<DispatchedAction>& monitors);
+  Duration patience_of(const OperationResult& result) const;
   void probe_hidden(const std::vector<std::string>& started);
   void forget_missing_agents();
 
   Context& node_;
   Parts parts_;
   std::string uuid_;
+  ChainedMonitors chained_;
+  TimePoint last_begun_{};  ///< when an action last began
   std::uint64_t own_probes_ = 0;
   std::optional<std::uint64_t> agents_changed_before_;  ///< that Barrier
 };

@@ -14,10 +14,12 @@
 namespace mainstay::controller {
 namespace {
 
-/// A probe leaves no pending entry, which would stand for a result that does not exist yet.
-bool leaves_pending_entry(const DispatchedAction& action) {
+/// A probe leaves no pending entry, which would stand for a result that does not exist yet. A
+/// chained monitor may never run.
+bool leaves_pending_entry(const DispatchedAction& action, int level) {
   const auto wanted = action.meta.find("record-pending");
-  return !is_probe(action) && (wanted == action.meta.end() || wanted->second != "false");
+  return !is_probe(action) && !(is_chained(action) && supports(level, Feature::chained_monitors)) &&
+         (wanted == action.meta.end() || wanted->second != "false");
 }
 
 /// False after a timeout, which leaves the outcome unknown.
@@ -26,6 +28,10 @@ bool has_agent_failed(const OperationResult& result) {
 }
 
 }  // namespace
+
+bool awaits_start(const DispatchedAction& action, const InFlight& in_flight) {
+  return is_chained(action) && in_flight.contains(std::string(meta_of(action, kAfterStart)));
+}
 
 bool Actions::has_any_on(const std::string& node) const {
   return std::ranges::any_of(in_flight_,
@@ -45,7 +51,8 @@ void Actions::begin(const DispatchedAction& action, WallTime sent) {
 }
 
 void Actions::record_pending(const DispatchedAction& action, WallTime sent) {
-  if (action.resource.empty() || action.task == Task::cancel || !leaves_pending_entry(action)) {
+  if (action.resource.empty() || action.task == Task::cancel ||
+      !leaves_pending_entry(action, cib_.level())) {
     return;
   }
   cib::OperationRecord record = pending_record(action, cib_.level());
@@ -56,6 +63,9 @@ void Actions::record_pending(const DispatchedAction& action, WallTime sent) {
 bool Actions::end(const OperationResult& result, WallTime sent) {
   in_flight_.erase(result.action.key);
   cib_.advance();
+  if (is_handed_back(result) && cib_.supports(Feature::chained_monitors)) {
+    return false;
+  }
   if (result.status == model::OperationStatus::cancelled) {
     cib::forget_operation(cib_.document(), result.action.node, result.action.resource,
                           result.action.task.name(), result.action.interval);
@@ -150,6 +160,13 @@ void Actions::end(const OperationCancelled& cancelled) {
   in_flight_.erase(cancelled.key);
   cib::forget_operation(cib_.document(), cancelled.node, cancelled.resource, cancelled.operation,
                         cancelled.interval);
+}
+
+void Actions::drop_monitors_after(const std::string& key) {
+  if (cib_.supports(Feature::chained_monitors)) {
+    std::erase_if(in_flight_,
+                  [&](const auto& entry) { return meta_of(entry.second, kAfterStart) == key; });
+  }
 }
 
 void Actions::drop_all_on(const std::string& node) {

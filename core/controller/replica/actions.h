@@ -14,6 +14,9 @@ namespace mainstay::controller {
 
 using InFlight = std::map<std::string, DispatchedAction>;
 
+/// Whether this is a chained monitor whose start has not ended. Its node does not run it yet.
+bool awaits_start(const DispatchedAction& action, const InFlight& in_flight);
+
 class Actions {
  public:
   Actions(ReplicatedCib& cib, Evidence& evidence) : cib_(cib), evidence_(evidence) {}
@@ -33,6 +36,8 @@ class Actions {
   void end(const OperationCancelled& cancelled);
   /// The history stays as it is.
   void drop(const std::string& key) { in_flight_.erase(key); }
+  /// The same for the monitors that are chained to that start.
+  void drop_monitors_after(const std::string& key);
   /// For a node that runs nothing.
   void drop_all_on(const std::string& node);
   /// No result will come from that node. Its actions stay in the history as pending.

@@ -25,6 +25,10 @@ bool has_found_active(const OperationResult& result) {
          (is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted));
 }
 
+bool is_handed_back(const OperationResult& result) {
+  return result.status == model::OperationStatus::cancelled && is_chained(result.action);
+}
+
 OperationResult as_intact(OperationResult impaired) {
   const bool is_promoted = cib::expected_rc(impaired.action.key) == model::kOcfRunningPromoted;
   impaired.rc = is_promoted ? model::kOcfRunningPromoted : model::kOcfOk;

@@ -13,6 +13,8 @@ bool is_expected(const OperationResult& result, int expected_rc);
 bool is_expected(const OperationResult& result);
 /// Whether this is a probe that has found its resource active and healthy.
 bool has_found_active(const OperationResult& result);
+/// Whether this is a chained monitor that its node has not run.
+bool is_handed_back(const OperationResult& result);
 /// The result of an impaired resource as the history records it: the resource is active.
 OperationResult as_intact(OperationResult impaired);
 /// The value of the outage attribute. It is never empty.

@@ -2,6 +2,7 @@
 #include "core/controller/replica/replica.h"
 
 #include "core/base/unix_time.h"
+#include "core/cib/excerpt.h"
 #include "core/cib/kept_failures.h"
 #include "core/cib/node_names.h"
 #include "core/cib/node_state.h"
@@ -144,6 +145,7 @@ void Replica::change_level(int level) {
   parts_->remotes.prepare_level(level);
   parts_->nodes.prepare_level(level);
   parts_->cib.set_level(level);
+  apply(PlanReport(report()));
 }
 
 /// The transient attributes with which a restarted member joins. The cluster's values take
@@ -337,8 +339,28 @@ Status Replica::apply(const AdoptConfiguration& adoption, WallTime sent) {
   return done;
 }
 
+/// It may have been sent before an earlier release joined, which drops the fields that it lacks.
+void Replica::apply(const PlanReport& report) {
+  parts_->report = report;
+  if (!supports(Feature::named_waits)) {
+    parts_->report.waiting.clear();
+  }
+  if (!supports(Feature::ignored_attributes)) {
+    parts_->report.inputs.reset();
+  }
+}
+
 bool Replica::apply(const NodeAttribute& update) {
+  PlanReport& report = parts_->report;
+  const auto covers = [&](const std::string& prefix) { return update.name.starts_with(prefix); };
+  // The first attribute of an unknown node creates its node_state.
+  const bool keeps_report = report.inputs && report.position == position() &&
+                            std::ranges::none_of(*report.inputs, covers) &&
+                            cib::has_recorded_state(document(), update.node);
   const bool has_changed = parts_->attributes.apply(update);
+  if (keeps_report) {
+    report.position = position();
+  }
   if (has_changed && update.name == "maintenance") {
     parts_->remotes.mark_changed(update.node);
   }
@@ -410,6 +432,7 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
     parts_->cib.advance();
     return;
   }
+  parts_->actions.drop_monitors_after(lost.key);
   apply(result, sent);
 }
 

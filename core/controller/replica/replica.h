@@ -117,7 +117,7 @@ class Replica {
   void apply_leaving(std::uint32_t from);
   void apply(const GiveUp& given_up);
   Status apply(const QuorumInfo& quorum_info, WallTime sent);
-  void apply(const PlanReport& report) { parts_->report = report; }
+  void apply(const PlanReport& report);
 
   /// `from`, here and below: the name of the sender.
   Connection apply(const RemoteConnected& connected, const std::string& from, WallTime sent);

@@ -7,6 +7,8 @@
 namespace mainstay::controller {
 namespace {
 
+constexpr std::size_t kWhole = 8;
+
 /// The source and the target if the action is a step of a live migration. A connection has no data
 /// to transfer.
 template <class Action>
@@ -25,13 +27,22 @@ std::vector<std::string> nodes_of_migration(const Action& action) {
 
 }  // namespace
 
+template <class Action>
+std::size_t ActionBudget::weight_of(const Action& action) const {
+  return quick_ != nullptr && quick_->contains(action) ? 1 : kWhole;
+}
+
 ActionBudget::ActionBudget(std::size_t batch_limit, std::size_t node_limit,
-                           const InFlight& in_flight, std::size_t migration_limit)
-    : all_(batch_limit), node_limit_(node_limit), migration_limit_(migration_limit) {
+                           const InFlight& in_flight, std::size_t migration_limit,
+                           const QuickActions* quick)
+    : quick_(quick),
+      all_(kWhole * batch_limit),
+      node_limit_(kWhole * node_limit),
+      migration_limit_(migration_limit) {
   for (const auto& [key, action] : in_flight) {
-    if (!is_of_connection(action)) {  // Unreachable remote nodes must not delay other recovery.
-      all_ -= std::min<std::size_t>(all_, 1);
-      ++used_[action.node];
+    // Unreachable remote nodes must not delay other recovery.
+    if (!is_of_connection(action) && !awaits_start(action, in_flight)) {
+      take(action.node, weight_of(action));
     }
     for (const std::string& node : nodes_of_migration(action)) {
       ++migrations_[node];
@@ -40,7 +51,7 @@ ActionBudget::ActionBudget(std::size_t batch_limit, std::size_t node_limit,
 }
 
 void ActionBudget::restrict(const std::string& node, std::size_t limit) {
-  used_[node] += node_limit_ - std::clamp<std::size_t>(limit, 1, node_limit_);
+  used_[node] += node_limit_ - kWhole * std::clamp<std::size_t>(limit, 1, node_limit_ / kWhole);
 }
 
 bool ActionBudget::has_room_to_migrate(const model::GraphAction& action) const {
@@ -57,15 +68,19 @@ bool ActionBudget::on(const std::string& node) const {
 }
 
 void ActionBudget::take(const model::GraphAction& action) {
-  take(action.node);
+  take(action.node, weight_of(action));
   for (const std::string& node : nodes_of_migration(action)) {
     ++migrations_[node];
   }
 }
 
 void ActionBudget::take(const std::string& node) {
-  --all_;
-  ++used_[node];
+  take(node, kWhole);
+}
+
+void ActionBudget::take(const std::string& node, std::size_t weight) {
+  all_ -= std::min(all_, weight);
+  used_[node] += weight;
 }
 
 }  // namespace mainstay::controller

@@ -58,6 +58,10 @@ std::string Transition::key_of(std::size_t index) const {
   return formatted("{}:{}:{}:{}", action.id, number_, action.expected_rc, uuid_);
 }
 
+std::size_t Transition::index_of(const model::GraphAction& action) const {
+  return static_cast<std::size_t>(&action - graph().actions.data());
+}
+
 bool Transition::has_made(std::string_view key) const {
   return key.ends_with(uuid_) &&
          key.substr(key.find(':') + 1).starts_with(std::to_string(number_) + ":");
@@ -138,18 +142,52 @@ std::optional<std::size_t> Transition::next_ready(const ActionBudget& budget, On
 std::vector<Transition::Dispatch> Transition::take_ready(ActionBudget& budget, Only only) {
   std::vector<Dispatch> taken;
   while (const std::optional<std::size_t> index = next_ready(budget, only)) {
-    const model::GraphAction& action = graph().actions[*index];
-    budget.take(action);
-    taken.push_back({&action, key_of(*index)});
-    progress_[*index].phase = Phase::in_flight;
-    begun_[taken.back().key] = *index;
-    ++in_flight_;
+    budget.take(graph().actions[*index]);
     unready(*index);
-    if (!is_fencing(action)) {
-      become_certain(*index);
+    taken.push_back(begin(*index));
+  }
+  return taken;
+}
+
+Transition::Dispatch Transition::begin(std::size_t index) {
+  Dispatch begun{&graph().actions[index], key_of(index)};
+  progress_[index].phase = Phase::in_flight;
+  begun_[begun.key] = index;
+  ++in_flight_;
+  if (!is_fencing(*begun.action)) {
+    become_certain(index);
+  }
+  return begun;
+}
+
+std::vector<Transition::Dispatch> Transition::take_monitors_after(const model::GraphAction& start) {
+  std::vector<Dispatch> taken;
+  for (const std::size_t index : plan_.steps[index_of(start)].dependents) {
+    const model::GraphAction* next = action_at(index);
+    const planner::Step& step = plan_.steps[index];
+    if (next != nullptr && next->interval > Duration{0} && next->task != Task::cancel &&
+        next->resource == start.resource && next->node == start.node && step.fate == Fate::runs &&
+        !step.is_joint && !step.replans && progress_[index].phase == Phase::waiting &&
+        progress_[index].missing == 1) {
+      taken.push_back(begin(index));
     }
   }
   return taken;
+}
+
+bool Transition::take_back(const std::string& key) {
+  const auto found = begun_.find(key);
+  if (is_aborted_ || found == begun_.end() || plan_.steps[found->second].fate != Fate::runs) {
+    return false;
+  }
+  const std::size_t index = found->second;
+  begun_.erase(found);
+  --in_flight_;
+  progress_[index].phase = Phase::waiting;
+  if (progress_[index].missing == 0) {
+    make_ready(index);
+  }
+  return true;
 }
 
 void Transition::finish(const std::string& key, bool success) {
@@ -301,7 +339,7 @@ bool Transition::is_partial(const std::string& key) const {
 std::vector<std::string> Transition::later_stops(const model::GraphAction& action) const {
   constexpr std::size_t kMaxSteps = 256;
   std::vector<std::string> names;
-  std::vector<std::size_t> reached{static_cast<std::size_t>(&action - graph().actions.data())};
+  std::vector<std::size_t> reached{index_of(action)};
   for (std::size_t next = 0; next < reached.size(); ++next) {
     for (const std::size_t index : plan_.steps[reached[next]].dependents) {
       const model::GraphAction* later = action_at(index);

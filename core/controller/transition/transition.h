@@ -36,6 +36,11 @@ class Transition {
   /// Hands out the actions that may start now, the most urgent first, as long as `budget` has room
   /// for them. They then count as in flight.
   std::vector<Dispatch> take_ready(ActionBudget& budget, Only only = Only::everything);
+  /// Hands out the recurring operations of a resource that wait only for this start of
+  /// take_ready().
+  std::vector<Dispatch> take_monitors_after(const model::GraphAction& start);
+  /// One of those has not run, and is handed out again later. False if this transition cannot.
+  bool take_back(const std::string& key);
   /// The notifications that agents must receive because of what has begun or ended since the last
   /// call, in their order. The caller must send those that this transition does not.
   std::vector<Dispatch> take_owed();
@@ -96,6 +101,8 @@ class Transition {
   /// Null for a step that the planner has added.
   const model::GraphAction* action_at(std::size_t index) const;
   std::string key_of(std::size_t index) const;
+  std::size_t index_of(const model::GraphAction& action) const;
+  Dispatch begin(std::size_t index);
   void release(std::vector<std::size_t> free);
   void complete(std::size_t index, std::vector<std::size_t>& free);
   void make_ready(std::size_t index);

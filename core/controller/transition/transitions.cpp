@@ -104,6 +104,10 @@ void Transitions::finish(const std::string& key, bool success) {
   }
 }
 
+bool Transitions::take_back(const std::string& key) {
+  return std::ranges::any_of(all_, [&](Transition& each) { return each.take_back(key); });
+}
+
 void Transitions::abort() {
   std::ranges::for_each(all_, &Transition::abort);
 }

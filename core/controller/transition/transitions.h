@@ -38,6 +38,7 @@ class Transitions {
   bool will_send(const std::string& key) const;
   std::set<std::string> fenced_nodes() const;
   void finish(const std::string& key, bool success);
+  bool take_back(const std::string& key);
   void abort();
   bool ended() const;
 

@@ -27,4 +27,13 @@ bool is_node_check(const Action& action) {
 /// the transition stops later on the same node. Agents do not receive it.
 inline constexpr const char* kLaterStops = "mainstay-later-stops";
 
+/// The meta attribute of a monitor that is sent together with the start of its resource. It has the
+/// key of that start. Agents do not receive it. See local/chained_monitors.h.
+inline constexpr const char* kAfterStart = "mainstay-after-start";
+
+template <class Action>
+bool is_chained(const Action& action) {
+  return action.interval > Duration{0} && action.meta.contains(kAfterStart);
+}
+
 }  // namespace mainstay::controller

@@ -51,6 +51,7 @@ void fields(Codec& codec, PlanReport& report) {
   codec("idle", report.idle);
   codec("blocked", report.blocked);
   codec.optional("waiting", report.waiting);
+  codec.optional("inputs", report.inputs);
 }
 
 void fields(Codec& codec, fencing::Attempt& attempt) {

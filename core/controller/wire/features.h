@@ -52,6 +52,9 @@ enum class Feature {
   agent_details,        ///< nodes publish the details that agents report about instances
   repeated_unfencing,   ///< a lost remote node is unfenced again after a failed fencing
   records,              ///< the members keep a durable record for each resource
+  merged_messages,      ///< the frequent messages of all kinds share payloads
+  chained_monitors,     ///< a start carries the monitors that follow it
+  ignored_attributes,   ///< an attribute that no plan reads needs no new report of the DC
 };
 
 constexpr int level_of(Feature feature) {
@@ -96,6 +99,9 @@ constexpr int level_of(Feature feature) {
     case Feature::agent_details:
     case Feature::repeated_unfencing:
     case Feature::records:
+    case Feature::merged_messages:
+    case Feature::chained_monitors:
+    case Feature::ignored_attributes:
       return 5;
   }
   return kLevel;

@@ -260,6 +260,9 @@ struct PlanReport {
   bool idle = false;
   std::vector<std::string> blocked;
   std::vector<std::string> waiting = {};  ///< Feature::named_waits: see planner::Plan::waits
+  /// Feature::ignored_attributes, if it is idle: the report stays valid after the change of a
+  /// transient attribute whose name begins with none of these.
+  std::optional<std::vector<std::string>> inputs = {};
   bool operator==(const PlanReport&) const = default;
 };
 

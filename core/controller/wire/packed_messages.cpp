@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "core/base/variants.h"
 #include "core/controller/wire/packing.h"
 
 namespace mainstay::controller {
@@ -11,6 +12,7 @@ namespace {
 // The first byte of a packed message. No CBOR map begins with these.
 constexpr char kPackedRun = 1;
 constexpr char kPackedResult = 2;
+constexpr char kEmbedded = 3;  ///< a message of encode() follows its length
 
 template <class Body>
 std::string pack_as(char type, const Envelope& envelope, const Body& body) {
@@ -19,8 +21,23 @@ std::string pack_as(char type, const Envelope& envelope, const Body& body) {
   return bytes;
 }
 
-void unpack_into(Envelope& envelope, packing::Unpacker& unpack) {
+/// The receiver applies all messages of a payload before it acts on them. Those about members,
+/// fencing or the configuration therefore travel alone.
+bool may_embed(const Message& message) {
+  return holds_one_of<OperationResult, OperationCancelled, OweNotifications, PlanReport,
+                      NodeAttribute, RecordMessage, Stored>(message);
+}
+
+void unpack_into(Envelope& envelope, packing::Unpacker& unpack, int level) {
   const std::uint64_t type = unpack.number();
+  if (type == kEmbedded && supports(level, Feature::merged_messages)) {
+    Result<Envelope> embedded = decode(unpack.text());
+    if (!embedded) {
+      throw std::runtime_error(embedded.error().context);
+    }
+    envelope = std::move(*embedded);
+    return;
+  }
   Duration sent{0};
   unpack(envelope.session, sent);
   envelope.sent = WallTime{sent};
@@ -41,7 +58,10 @@ void unpack_into(Envelope& envelope, packing::Unpacker& unpack) {
 
 }  // namespace
 
-std::optional<std::string> pack(const Envelope& envelope) {
+std::optional<std::string> pack(const Envelope& envelope, int level) {
+  if (!supports(level, Feature::packed_messages)) {
+    return std::nullopt;
+  }
   if (const auto* run = std::get_if<RunActions>(&envelope.message)) {
     return pack_as(kPackedRun, envelope, *run);
   }
@@ -49,12 +69,18 @@ std::optional<std::string> pack(const Envelope& envelope) {
       result != nullptr && result->failure_kind == model::FailureKind::ordinary) {
     return pack_as(kPackedResult, envelope, *result);
   }
-  return std::nullopt;
+  if (!supports(level, Feature::merged_messages) || !may_embed(envelope.message)) {
+    return std::nullopt;
+  }
+  std::string bytes;
+  packing::Packer{bytes}(kEmbedded, encode(envelope));
+  return bytes;
 }
 
 Result<std::vector<Envelope>> decode_all(std::string_view bytes, int level) {
   std::vector<Envelope> all;
-  const bool is_packed = bytes.starts_with(kPackedRun) || bytes.starts_with(kPackedResult);
+  const bool is_packed = bytes.starts_with(kPackedRun) || bytes.starts_with(kPackedResult) ||
+                         bytes.starts_with(kEmbedded);
   if (!is_packed || !supports(level, Feature::packed_messages)) {
     Result<Envelope> one = decode(bytes);
     if (!one) {
@@ -65,7 +91,7 @@ Result<std::vector<Envelope>> decode_all(std::string_view bytes, int level) {
   }
   try {
     for (packing::Unpacker unpack(bytes); !unpack.at_end();) {
-      unpack_into(all.emplace_back(), unpack);
+      unpack_into(all.emplace_back(), unpack, level);
     }
     return all;
   } catch (const std::exception& error) {

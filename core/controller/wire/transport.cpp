@@ -30,22 +30,25 @@ std::uint64_t get(std::string_view bytes, std::size_t at) {
 }  // namespace
 
 void Transport::send(std::string message, bool lasting) {
-  close_batch();
+  release_batch();
   queue_.push_back({.message = std::move(message), .lasting = lasting, .id = next_id_++});
 }
 
-void Transport::send_in_batch(std::string_view message) {
-  if (!has_open_batch()) {
-    queue_.push_back({.id = next_id_++});
+void Transport::send_in_batch(std::string_view message, bool may_wait) {
+  const auto has_room = [](const Outgoing& last) {
+    return last.is_batch && last.sent == 0 && last.message.size() < kFullBatch;
+  };
+  if (queue_.empty() || !has_room(queue_.back())) {
+    queue_.push_back({.id = next_id_++, .is_batch = true, .is_held = true});
   }
   Outgoing& batch = queue_.back();
   batch.message += message;
-  batch.is_open = batch.message.size() < kFullBatch;
+  batch.is_held = batch.is_held && may_wait && has_room(batch);
 }
 
-void Transport::close_batch() {
+void Transport::release_batch() {
   if (!queue_.empty()) {
-    queue_.back().is_open = false;
+    queue_.back().is_held = false;
   }
 }
 
@@ -67,7 +70,7 @@ std::optional<std::string> Transport::next_piece(Outgoing& outgoing) {
 
 std::vector<std::string> Transport::take() {
   std::vector<std::string> payloads;
-  while (fully_sent_ < queue_.size() && on_the_way_ < kWindow && !queue_[fully_sent_].is_open) {
+  while (fully_sent_ < queue_.size() && on_the_way_ < kWindow && !queue_[fully_sent_].is_held) {
     if (std::optional<std::string> piece = next_piece(queue_[fully_sent_])) {
       payloads.push_back(std::move(*piece));
     } else {

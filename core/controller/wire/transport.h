@@ -31,11 +31,12 @@ class Transport {
   /// pieces; others are then dropped (their sender makes a newer one).
   void send(std::string message, bool lasting = true);
 
-  /// Appends a message to the open batch, or opens one. A batch is delivered as one message. It is
-  /// sent when it is full, and after close_batch() or send().
-  void send_in_batch(std::string_view message);
-  bool has_open_batch() const { return !queue_.empty() && queue_.back().is_open; }
-  void close_batch();
+  /// Appends a message to the last batch if that has not been taken, or begins a batch. A batch is
+  /// delivered as one message. take() holds it back while all its messages `may_wait`, until it is
+  /// full or until release_batch() or send().
+  void send_in_batch(std::string_view message, bool may_wait);
+  bool holds_batch() const { return !queue_.empty() && queue_.back().is_held; }
+  void release_batch();
 
   /// Payloads to broadcast now.
   std::vector<std::string> take();
@@ -59,7 +60,8 @@ class Transport {
     std::uint64_t id = 0;
     std::size_t sent = 0;       ///< bytes handed out
     std::size_t delivered = 0;  ///< bytes that came back
-    bool is_open = false;       ///< a batch at the end of the queue
+    bool is_batch = false;
+    bool is_held = false;  ///< only the last one can be
   };
   struct Incoming {
     std::uint64_t id = 0;

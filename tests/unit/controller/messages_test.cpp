@@ -193,6 +193,23 @@ TEST(PackedMessages, KeepEveryFieldAndTheirOrder) {
   }
 }
 
+TEST(PackedMessages, IncludeOtherFrequentMessagesOnlyIfAllMembersReadThem) {
+  const Envelope report{"s/1", WallTime{}, PlanReport{9, true, {}, {}, {{"#", "ping"}}}};
+  const Envelope run = packable_messages().front();
+  const int earlier = level_of(Feature::merged_messages) - 1;
+  EXPECT_FALSE(pack(report, earlier));
+  EXPECT_FALSE(pack({"s/1", WallTime{}, Leaving{}}));
+  EXPECT_EQ(pack(report).value().front(), '\3');
+  const std::string batch = pack(report).value() + pack(run).value() + pack(report).value();
+  EXPECT_FALSE(decode_all(batch, earlier));
+  EXPECT_FALSE(decode_all(batch.substr(0, batch.size() - 1)));
+  const auto received = decode_all(batch);
+  ASSERT_TRUE(received);
+  ASSERT_EQ(received->size(), 3U);
+  EXPECT_EQ(encode((*received)[1]), encode(run));
+  EXPECT_EQ(std::get<PlanReport>(received->back().message), std::get<PlanReport>(report.message));
+}
+
 /// Members of later releases must read these bytes.
 TEST(PackedMessages, HaveAFixedLayout) {
   const DispatchedAction small{"K",         "N",           "R", "T",          {"S", "P", "Y"},

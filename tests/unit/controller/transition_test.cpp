@@ -77,6 +77,47 @@ TEST(Transition, LimitsTheLiveMigrationsOfSourceAndTarget) {
               ElementsAre("migrate_to B on node1"));
 }
 
+TEST(Transition, RunsEightTimesAsManyActionsOfAQuickKind) {
+  std::vector<GraphAction> starts;
+  for (int id = 1; id <= 20; ++id) {
+    starts.push_back(graph_action(id, "start", "R" + std::to_string(id)));
+  }
+  QuickActions quick;
+  const auto taken_after = [&](const std::string& task, Duration took) {
+    OperationResult result;
+    result.action = running(task, "other");
+    result.took = took;
+    quick.note(result);
+    Transition transition = transition_of(starts);
+    return take(transition, ActionBudget(100, 2, {}, ActionBudget::kNoLimit, &quick)).size();
+  };
+  EXPECT_EQ(taken_after("stop", Duration{1}), 2U);
+  EXPECT_EQ(taken_after("start", Duration{1}), 16U);
+  EXPECT_EQ(taken_after("start", Duration{50}), 2U);
+}
+
+TEST(Transition, HandsOutAMonitorWithItsStartAndAgainIfItIsHandedBack) {
+  const auto monitor = [](int id, const char* resource, std::vector<int> inputs) {
+    GraphAction action = graph_action(id, "monitor", resource, std::move(inputs));
+    action.interval = Duration{10'000};
+    return action;
+  };
+  Transition transition =
+      transition_of({graph_action(1, "start", "A"), monitor(2, "A", {1}),
+                     graph_action(3, "start", "B", {1}), monitor(4, "A", {1, 3})});
+  ActionBudget budget(100, 100, {});
+  const Transition::Dispatch start = transition.take_ready(budget).at(0);
+  const std::vector<Transition::Dispatch> chained = transition.take_monitors_after(*start.action);
+  ASSERT_EQ(chained.size(), 1U);
+  EXPECT_EQ(chained[0].action->id, 2);
+  transition.finish(start.key, true);
+  EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
+  EXPECT_TRUE(transition.take_back(chained[0].key));
+  EXPECT_EQ(transition.take_ready(budget).at(0).key, chained[0].key);
+  transition.abort();
+  EXPECT_FALSE(transition.take_back(chained[0].key));
+}
+
 TEST(Transition, RunsFewerActionsOnARestrictedNode) {
   GraphAction elsewhere = graph_action(4, "start", "D");
   elsewhere.node = "node2";

@@ -118,23 +118,38 @@ TEST(Transport, RefusesMalformedPayloads) {
   EXPECT_FALSE(receiver.receive(1, oversized));
 }
 
-TEST(Transport, KeepsAnOpenBatchThroughAChangeOfMembers) {
+TEST(Transport, KeepsAHeldBatchThroughAChangeOfMembers) {
   Transport sender(1);
   Transport receiver(2);
-  sender.send_in_batch("b");
+  sender.send_in_batch("b", true);
   sender.restart();
-  sender.send_in_batch("c");
+  sender.send_in_batch("c", true);
   EXPECT_TRUE(sender.take().empty());
-  sender.close_batch();
+  sender.release_batch();
   EXPECT_EQ(pass_all(sender, receiver), std::vector<std::string>{"bc"});
   EXPECT_EQ(sender.queued(), 0U);
 }
 
+TEST(Transport, MergesTheMessagesThatAreTakenTogether) {
+  Transport sender(1);
+  Transport receiver(2);
+  sender.send_in_batch("a", true);
+  sender.send_in_batch("b", false);
+  sender.send_in_batch("c", true);
+  sender.send("d");
+  sender.send_in_batch("e", false);
+  EXPECT_EQ(pass_all(sender, receiver), (std::vector<std::string>{"abc", "d", "e"}));
+  sender.send_in_batch("f", false);
+  EXPECT_EQ(sender.take().size(), 1U);
+  sender.send_in_batch("g", false);
+  EXPECT_EQ(sender.take().size(), 1U);
+}
+
 TEST(Transport, SendsABatchThatIsFullOrFollowedByAnotherMessage) {
   Transport sender(1);
-  sender.send_in_batch(big(Transport::kFullBatch));
+  sender.send_in_batch(big(Transport::kFullBatch), true);
   EXPECT_EQ(sender.take().size(), 1U);
-  sender.send_in_batch("c");
+  sender.send_in_batch("c", true);
   sender.send("urgent");
   const std::vector<std::string> last = sender.take();
   ASSERT_EQ(last.size(), 2U);

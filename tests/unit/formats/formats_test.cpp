@@ -209,6 +209,7 @@ std::vector<Message> cluster_messages() {
           QuorumInfo{},
           QuorumInfo{1, true, {{1, "node1"}}, {{2, "node2"}}, 3},
           PlanReport{1, true, {"blocked"}},
+          PlanReport{1, true, {}, {"waiting"}, {{"input"}}},
           GiveUp{1},
           GiveUp{1, true},
           Stored{},

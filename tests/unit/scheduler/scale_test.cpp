@@ -2,6 +2,7 @@
 // The structures and shortcuts for large clusters must give the results of the plain algorithms.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <random>
@@ -201,6 +202,10 @@ TEST(UsedAttributes, IncludeAllThatAffectATransition) {
                                              "//node/instance_attributes/nvpair")) {
       if (!used.contains(pair.node().attribute("name").value())) {
         pair.parent().remove_child(pair.node());
+      } else {
+        const std::string_view name = pair.node().attribute("name").value();
+        EXPECT_TRUE(std::ranges::any_of(
+            used.prefixes(), [&](const std::string& each) { return name.starts_with(each); }));
       }
     }
     EXPECT_TRUE(schedule(*read_cluster_state(document.root(), {})) ==
