@@ -63,11 +63,13 @@ void LocalActions::run(const DispatchedAction& action) {
     std::vector<Effect> effects;
     OperationCancelled cancelled = parts_.local.cancel(action, effects);
     node_.emit(std::move(effects));
-    const auto is_also_here = [&](const auto& entry) {
-      return entry.second.node == action.node && entry.second.task != Task::cancel;
-    };
-    const bool has_company = std::ranges::any_of(node_.in_flight(), is_also_here);
-    node_.send_within(std::move(cancelled), has_company ? kQuickAction : Duration{0});
+    // The next action of the resource also waits for its notification.
+    const bool is_notified = std::ranges::any_of(node_.in_flight(), [&](const auto& entry) {
+      const DispatchedAction& other = entry.second;
+      return other.task == Task::notify && other.node == action.node &&
+             other.resource == action.resource;
+    });
+    node_.send_within(std::move(cancelled), is_notified ? kLongestDelay : Duration{0});
     return;
   }
   if (action.resource.empty()) {

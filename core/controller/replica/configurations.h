@@ -27,6 +27,8 @@ class Configurations {
   const cib::Accepted& accepted() const { return accepted_; }
   /// Never empty. Before Feature::lineage, it names no ancestor.
   const cib::Lineage& lineage() const { return lineage_; }
+  /// The session that has made the last change; empty if it is unknown.
+  const std::string& last_author() const { return last_author_; }
   /// See cib::saved_configurations(). Reading it wakes no CIB.
   const std::map<std::string, std::string>& saved() const { return saved_; }
   /// Digest of the stored form, computed once per configuration.

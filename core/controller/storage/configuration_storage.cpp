@@ -12,6 +12,8 @@ namespace {
 
 constexpr Duration kStoreRetry{10'000};
 constexpr Duration kSlowDisk{5'000};
+/// The node that has sent a change answers its client, so no other node needs its report soon.
+constexpr Duration kAuthorsDelay{100};
 
 }  // namespace
 
@@ -91,7 +93,8 @@ void ConfigurationStorage::report(Stored report) {
   disks_.note(node_.self().id, report);
   const Feature needed = report.error.empty() ? Feature::store_reports : Feature::store_failures;
   if (node_.supports(needed) && node_.view().members.size() > 1) {
-    node_.send(std::move(report));
+    const bool is_author = node_.replica().configurations().last_author() == node_.session();
+    node_.send_within(std::move(report), is_author ? kAuthorsDelay : Duration{0});
   }
 }
 
