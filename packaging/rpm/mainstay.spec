@@ -432,7 +432,9 @@ fi
 
 %changelog
 * Fri Jan 01 2027 mainstay maintainers <maintainers@mainstay.invalid> - 0.5.0-1
-- Recovers from outages of links and devices without a cleanup. Supports rolling upgrades from 0.1.0, 0.2.0, 0.3.0 and 0.4.0.
+- Native agent ocf:mainstay:postgresql, and the property self-healing. Recovers from outages of links and devices without a cleanup.
+- The fast profile sets corosync's ping timers. Run `cluster profile fast` again.
+- Supports rolling upgrades from 0.1.0, 0.2.0, 0.3.0 and 0.4.0.
 * Tue Dec 29 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.4.0-1
 - Safety fixes in the runtime and in native agents. Supports rolling upgrades from 0.1.0, 0.2.0 and 0.3.0.
 * Sat Dec 26 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.3.0-1
