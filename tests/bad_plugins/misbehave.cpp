@@ -60,8 +60,7 @@ class Misbehave final : public mainstay::agent::ResourceAgent {
     } else if (mode == "heap") {
       corrupt_heap();
     } else if (mode == "descriptors") {
-      while (::dup(0) >= 0) {
-      }
+      take_all_descriptors();
     } else if (mode == "memory") {
       take_all_memory();
     } else if (mode == "child") {
@@ -99,6 +98,17 @@ class Misbehave final : public mainstay::agent::ResourceAgent {
       *const_cast<volatile char*>(block + at) = 0x55;
     }
     std::free(block);
+  }
+  static void take_all_descriptors() {
+    [[maybe_unused]] int last = -1;
+    for (int next = ::dup(0); next >= 0; next = ::dup(0)) {
+      last = next;
+    }
+#ifdef __SANITIZE_ADDRESS__
+    // The sanitizers need a pipe to check an object's type.
+    ::close(last);
+    ::close(last - 1);
+#endif
   }
   static void take_all_memory() {
     std::vector<std::unique_ptr<char[]>> taken;

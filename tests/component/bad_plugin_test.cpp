@@ -89,7 +89,7 @@ TEST_F(BadPlugin, ThatBlocksEveryThreadHindersTheOthersUntilTheTimeout) {
 }
 
 TEST_F(BadPlugin, ThatLeaksDescriptorsGetsANewHost) {
-  EXPECT_EQ(perform(misbehaving("guilty", "descriptors")).exit_code, 0);
+  ASSERT_EQ(perform(misbehaving("guilty", "descriptors")).exit_code, 0);
   const int exhausted = host();
   run_until([&] { return host() != exhausted; });
   EXPECT_EQ(perform(misbehaving("good", "ok")).exit_code, 0);
