@@ -17,10 +17,18 @@ Duration answer_grace(const cib::Document& cib) {
   return std::max(Duration{60'000}, cib::cluster_duration(cib, "cluster-delay"));
 }
 
-std::set<std::string_view> nodes_with_queues(const Attributes& attributes) {
+/// A chained monitor begins only after its start.
+Duration longest_time(const DispatchedAction& action, const InFlight& in_flight) {
+  const Duration own = start_delay(action) + action.timeout;
+  return awaits_start(action, in_flight)
+             ? own + longest_time(in_flight.at(std::string(meta_of(action, kAfterStart))), {})
+             : own;
+}
+
+std::set<std::string> nodes_with_queues(const Attributes& attributes) {
   static const std::string turn = model::kTurnAttribute;
   static const std::string backlog = model::kBacklogAttribute;
-  std::set<std::string_view> names;
+  std::set<std::string> names;
   for (const auto& [name, values] : attributes.private_values()) {
     if (values.contains(turn) || values.contains(backlog)) {
       names.insert(name);
@@ -33,11 +41,16 @@ std::set<std::string_view> nodes_with_queues(const Attributes& attributes) {
 
 void ActionDeadlines::watch(Context& node) {
   const auto delayed = nodes_with_queues(node.attributes());
+  if (watched_ == node.replica().in_flight_stamp() && delayed_ == delayed) {
+    return;
+  }
+  watched_ = node.replica().in_flight_stamp();
+  delayed_ = delayed;
   std::optional<Duration> grace;
   // Both are in the order of their keys, and this follows every message: one walk, no search.
   auto known = deadlines_.begin();
   for (const auto& [key, action] : node.in_flight()) {
-    if (delayed.contains(action.node) || awaits_start(action, node.in_flight())) {
+    if (delayed.contains(action.node)) {
       continue;
     }
     int order = 1;
@@ -50,7 +63,7 @@ void ActionDeadlines::watch(Context& node) {
     }
     grace = grace ? *grace : answer_grace(node.cib());
     deadlines_.emplace_hint(known, key,
-                            node.now().steady + start_delay(action) + action.timeout + *grace);
+                            node.now().steady + longest_time(action, node.in_flight()) + *grace);
   }
   deadlines_.erase(known, deadlines_.end());
   if (grace) {  // There is a new deadline.

@@ -5,6 +5,8 @@
 #pragma once
 
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 
 #include "core/controller/context/context.h"
@@ -19,6 +21,8 @@ class ActionDeadlines {
   void give_up_overdue(Context& node);
 
  private:
+  std::optional<InFlightStamp> watched_;
+  std::set<std::string> delayed_;               ///< the nodes that reported a queue then
   std::map<std::string, TimePoint> deadlines_;  ///< by the key of the action
 };
 

@@ -35,20 +35,22 @@ std::size_t limit_of(const cib::Document& cib, const std::string& option, std::s
   return value == 0 ? fallback : std::min(value, fallback);
 }
 
+bool is_throttled(const cib::Document& cib) {
+  return leading_number<int>(cib::cluster_option(cib, "load-threshold")).value_or(0) > 0;
+}
+
 ActionBudget budget_of(const Context& node, const QuickActions& quick) {
   const cib::Document& cib = node.cib();
   const auto is_set = [&](const std::string& option) {
     return limit_of(cib, option, ActionBudget::kNoLimit) != ActionBudget::kNoLimit;
   };
-  const bool is_throttled =
-      leading_number<int>(cib::cluster_option(cib, "load-threshold")).value_or(0) > 0;
   // An administrator's limit counts every action in full.
-  const bool is_exact = is_set("batch-limit") || is_set("node-action-limit") || is_throttled;
+  const bool is_exact = is_set("batch-limit") || is_set("node-action-limit") || is_throttled(cib);
   ActionBudget budget(limit_of(cib, "batch-limit", kBatchLimit),
                       limit_of(cib, "node-action-limit", kNodeLimit), node.in_flight(),
                       limit_of(cib, "migration-limit", ActionBudget::kNoLimit),
                       is_exact ? nullptr : &quick);
-  if (is_throttled) {
+  if (is_throttled(cib)) {
     for (const auto& [name, attributes] : node.attributes().private_values()) {
       if (const auto limit = attributes.find(model::kActionLimitAttribute);
           limit != attributes.end()) {
@@ -644,7 +646,12 @@ void DesignatedController::dispatch(Transition::Only only) {
   if (due.empty() && std::ranges::none_of(own.transitions, &Transition::has_ready)) {
     return;
   }
-  ActionBudget budget = budget_of(node_, own.quick_actions);
+  // The nodes report their load in private attributes, which do not change the stamp.
+  if (const InFlightStamp stamp = node_.replica().in_flight_stamp();
+      !own.budget || own.budget->first != stamp || is_throttled(node_.cib())) {
+    own.budget.emplace(stamp, budget_of(node_, own.quick_actions));
+  }
+  ActionBudget budget = own.budget->second;
   RunActions run;
   for (DispatchedAction& notification : due) {
     if (budget.on(notification.node)) {

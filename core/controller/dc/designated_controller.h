@@ -129,6 +129,7 @@ class DesignatedController {
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
     ActionDeadlines deadlines;
     QuickActions quick_actions;
+    std::optional<std::pair<InFlightStamp, ActionBudget>> budget;  ///< a cache
     QuorumInfo planned_for;
     std::optional<QuorumInfo> sent_quorum_info;
     std::optional<PlanReport> sent_report;

@@ -6,6 +6,7 @@
 
 #include <map>
 #include <string>
+#include <utility>
 
 #include "core/base/invariants.h"
 #include "core/controller/replica/evidence.h"
@@ -13,6 +14,8 @@
 namespace mainstay::controller {
 
 using InFlight = std::map<std::string, DispatchedAction>;
+/// Changes with the actions in flight, so that most events need not examine hundreds of them.
+using InFlightStamp = std::pair<std::uint64_t, std::size_t>;
 
 /// Whether this is a chained monitor whose start has not ended. Its node does not run it yet.
 bool awaits_start(const DispatchedAction& action, const InFlight& in_flight);

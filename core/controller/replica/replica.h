@@ -39,6 +39,7 @@ class Replica {
   const RemoteNodes& remotes() const { return parts_->remotes; }
   /// Ordered and not ended, by key. Recurring operations are here until their first result.
   const InFlight& in_flight() const { return parts_->actions.in_flight(); }
+  InFlightStamp in_flight_stamp() const { return {position(), in_flight().size()}; }
   const PlanReport& report() const { return parts_->report; }
 
   /// The connection is lost: what other members do is not known from here on.
