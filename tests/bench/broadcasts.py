@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Counts the messages that corosync delivers for common events, under Pacemaker and under one or more mainstay packages.
 
-Each cluster manager has two booted hosts. The result is the lowest count of several rounds, which leaves out the heartbeats.
+Each cluster manager has two booted hosts. The result is the lowest count of several rounds. That of a long event can include a
+heartbeat.
 """
 
 import argparse
