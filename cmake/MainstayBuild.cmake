@@ -67,6 +67,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_precompile_headers(mainstay_headers PRIVATE <deque> <filesystem> <fstream> <sstream> <boost/asio/io_context.hpp>
     <boost/asio/local/stream_protocol.hpp> <boost/asio/posix/stream_descriptor.hpp> <boost/asio/steady_timer.hpp>
     <nlohmann/json.hpp> <pugixml.hpp>)
+  if(MAINSTAY_DEMO)
+    target_precompile_headers(mainstay_headers PRIVATE ${CMAKE_CURRENT_LIST_DIR}/common_templates.h)
+    target_include_directories(mainstay_headers PRIVATE ${CMAKE_SOURCE_DIR})
+  endif()
 endif()
 
 # mainstay_library(<name> SOURCES ... [DEPENDS ...]): the static library mainstay_<name> of one folder.

@@ -25,7 +25,7 @@ from .owners import Owners
 from .process import call, poll
 
 LABS = os.environ.get("MAINSTAY_LAB_DIR", "/var/lib/mainstay-lab")
-PROGRAMS = ("systemd-nspawn", "nsenter", "ip", "mount", "ssh-keygen", "corosync", "apache2", "sshd", "curl", "ipmi_sim", "fence_ipmilan")
+PROGRAMS = ("systemd-nspawn", "nsenter", "ip", "mount", "ssh-keygen", "corosync", "apache2", "sshd", "curl", "ipmi_sim")
 
 
 def cannot_run_reason():
