@@ -190,6 +190,17 @@ class NodeCleaner {
   std::string path_;
 };
 
+/// A deleted resource is known by its history until it is stopped.
+bool has_any_history(const cib::Document& cib, const std::string& resource) {
+  return !cib.root()
+              .child("status")
+              .find_node([&](const pugi::xml_node& each) {
+                return std::string_view(each.name()) == "lrm_resource" &&
+                       without_instance(each.attribute("id").value()) == resource;
+              })
+              .empty();
+}
+
 void report_cleanup(CibChange& change, const std::string& uname, const Names& wanted,
                     const Strings& kept) {
   if (!kept.empty()) {
@@ -248,11 +259,14 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
   Names wanted;
   if (!resource.empty()) {
     const pugi::xml_node found = find_resource(cib, without_instance(resource));
-    if (!found) {
+    if (found) {
+      for (const pugi::xml_node primitive : primitives_of(strict ? found : outermost(found))) {
+        wanted.insert(primitive.attribute("id").value());
+      }
+    } else if (has_any_history(cib, without_instance(resource))) {
+      wanted.insert(without_instance(resource));
+    } else {
       return fail(Errc::not_found, "Resource '" + resource + "' does not exist");
-    }
-    for (const pugi::xml_node primitive : primitives_of(strict ? found : outermost(found))) {
-      wanted.insert(primitive.attribute("id").value());
     }
   }
   if (!node.empty() && !is_node_name(cib, node)) {

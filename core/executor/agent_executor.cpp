@@ -246,6 +246,11 @@ class AgentExecutor::Engine {
       system_.loop.post(while_alive_([job] { job->done({}); }));
       return;
     }
+    if (job->request.meta.contains(model::kReleases)) {
+      started_.forget(job->request.resource);
+      finished(job, {model::OperationStatus::done, model::kOcfNotRunning, ""});
+      return;
+    }
     if (auto fitting = started_.fitted(job->request)) {
       job->asked = std::exchange(job->request, std::move(*fitting));
     }

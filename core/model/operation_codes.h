@@ -54,6 +54,9 @@ inline constexpr int kOcfUnknown = 193;  ///< Pacemaker's: there is none yet
 /// A meta attribute of a probe: if the configured parameters find the resource active, they
 /// replace those with which it was started.
 inline constexpr const char* kAdoptsParameters = "mainstay-adopts-parameters";
+/// A meta attribute of the probe of a deleted resource: the node forgets that it has started the
+/// resource, and reports it as stopped. The service keeps running outside the cluster.
+inline constexpr const char* kReleases = "mainstay-releases";
 
 /// The text of an OCF exit code: "not running".
 const char* exit_code_text(int code);

@@ -288,8 +288,11 @@ class Probes {
       probe = add_probe(index, node);
     }
     wait_until_known({probe, -1, {}}, index);
-    if (unprobed.is_refreshed && (!plan_.resource(index).managed || plan_.node(node).maintenance)) {
-      plan_.table[probe].meta[model::kAdoptsParameters] = "true";
+    const model::Resource& resource = plan_.resource(index);
+    if (unprobed.is_refreshed && (!resource.managed || plan_.node(node).maintenance)) {
+      // A surplus instance of a clone is also removed, but it has a parent.
+      const bool is_deleted = resource.removed && resource.parent < 0;
+      plan_.table[probe].meta[is_deleted ? model::kReleases : model::kAdoptsParameters] = "true";
     }
   }
 

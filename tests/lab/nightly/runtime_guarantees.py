@@ -259,6 +259,18 @@ def test_refresh_in_maintenance_adopts_parameters(cluster, change, actions):
     cluster.type("node1", "ls /run/gated", expect="state-new" if actions else "state-old", reject="state-old" if actions else "state-new")
 
 
+@pytest.mark.parametrize("refresh", ["resource refresh", "resource refresh Db"])
+def test_refresh_in_maintenance_releases_a_deleted_resource(cluster, refresh):
+    cluster.configure(f"resource create Db {GATED} instance=old", "constraint location Db prefers node1=50")
+    for line in ("property set maintenance-mode=true", "resource delete Db --force", refresh, "property set maintenance-mode=false",
+                 "resource refresh"):
+        cluster.cli(line)
+        cluster.settle()
+    cluster.shows("Health: OK", reject=("Db",))
+    assert cluster.events() == []
+    cluster.type("node1", "ls /run/gated", expect="state-old")
+
+
 @with_remote
 def test_absent_remote_node_delays_no_new_resource(lab, cluster):
     hide(cluster, FAR)
