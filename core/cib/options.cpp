@@ -20,7 +20,7 @@ constexpr ReadBy kAgents = ReadBy::agents;
 constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "batch-limit", Kind::integer, "0", kController,
      "Maximum number of actions that run concurrently in the whole cluster. 0 selects the built-in "
-     "limit of 512"},
+     "limit of 512, toward which an action that takes up to 10 ms counts as an eighth"},
     {kCluster, "cancel-removed-actions", Kind::boolean, "true", kScheduler,
      "Whether the cluster cancels recurring operations, such as monitors, that were removed from "
      "the configuration",
@@ -106,7 +106,7 @@ constexpr auto kOptions = std::to_array<Option>({
      "partition"},
     {kCluster, "node-action-limit", Kind::integer, "0", kController,
      "Maximum number of actions that run concurrently on one node. 0 selects the built-in limit of "
-     "64"},
+     "64, toward which an action that takes up to 10 ms counts as an eighth"},
     {kCluster, "node-health-base", Kind::score, "0", kScheduler,
      "Base health score of a node, to which the scores of its health attributes are added. Used "
      "only with node-health-strategy=progressive"},
