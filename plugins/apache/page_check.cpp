@@ -57,9 +57,9 @@ ActionResult failed(const std::string& why) {
 ActionResult check_test_page(const ActionContext& context, const std::string& local) {
   std::string url(context.parameter("testurl"));
   const std::string regex(context.parameter("testregex10"));
-  if (url.empty() || regex.empty()) {
+  if (regex.empty()) {
     return ActionResult::misconfigured(
-        "a monitor with OCF_CHECK_LEVEL=10 requires the parameters testurl and testregex10");
+        "a monitor with OCF_CHECK_LEVEL=10 requires the parameter testregex10");
   }
   if (!url.starts_with("http")) {
     url.insert(0, local);

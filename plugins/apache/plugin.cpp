@@ -47,7 +47,7 @@ constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "testurl",
      .shortdesc = "URL for the depth 10 monitor",
      .longdesc = "The URL that a monitor with OCF_CHECK_LEVEL=10 requests. A URL without a host "
-                 "refers to the local server."},
+                 "refers to the local server. The default is its index page."},
     {.name = "testregex10",
      .shortdesc = "Regular expression for the depth 10 monitor",
      .longdesc = "An extended regular expression that the page must match. Case is ignored."},

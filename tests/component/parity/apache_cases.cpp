@@ -148,6 +148,7 @@ const std::vector<Case> kServed = {
     {"DeepNotFound", {{"testurl", "/none"}, {"testregex10", "html"}}, kDeep},
     {"DeepNotConfigured", {}, kDeep},
     {"DeepWithoutRegex", {{"testurl", "/"}}, kDeep},
+    {"DeepWithoutUrl", {{"testregex10", "comes from"}}, kDeep},
     {"DeepWithBlankUrl", {{"testurl", "  "}, {"testregex10", "x"}}, kAll},
     {.name = "WrongConfig",
      .story = after("echo Nonsense >> " + kPorts, {"probe", "start", "probe", "stop"}),
