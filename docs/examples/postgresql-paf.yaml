@@ -38,5 +38,5 @@ constraints:
   - {location: ipmi-node2, node: node2, score: -INFINITY}
   - {colocation: pgsql-addresses, with: pgsql-clone, with-role: Promoted}
   - {order: pgsql-clone, action: promote, then: pgsql-addresses, symmetrical: false}
-  - {order: pgsql-clone, action: demote, then: pgsql-addresses, then-action: stop, symmetrical: false}
+  - {order: pgsql-clone, action: demote, then: pgsql-addresses, then-action: stop, kind: Optional, symmetrical: false}
 format: 1

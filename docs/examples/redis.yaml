@@ -19,6 +19,7 @@ resources:
   cache-vip:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.168.56.30, cidr_netmask: 24}
+    meta: {resource-stickiness: 2000}
 constraints:
   - {location: ipmi-node1, node: node1, score: -INFINITY}
   - {location: ipmi-node2, node: node2, score: -INFINITY}
