@@ -327,6 +327,9 @@ def check_unused(tree):
     included = set()
     for path, text in tree.matching(r"\.(h|cpp)$|^tests/mutation/mutants\.py$").items():
         included.update(re.findall(r'#\s*include\s+"([^"]+)"', text))
+    for path, text in tree.matching(r"\.cmake$").items():
+        precompiled = re.findall(r"target_precompile_headers\(.*\$\{CMAKE_CURRENT_LIST_DIR\}/(\w+\.h)", text)
+        included.update(os.path.join(os.path.dirname(path), name) for name in precompiled)
     for path in tree.matching(r"\.h$"):
         if path not in included:
             yield path, 1, "included by nobody"
