@@ -51,7 +51,7 @@ class Commands:
         folder = os.path.dirname(path)
         while folder and folder not in self.of_folder:
             folder = os.path.dirname(folder)
-        return self.of_file.get(path) or self.of_part.get(path) or self.of_folder.get(folder) or next(iter(self.of_file.values()))
+        return self.of_file.get(path) or self.of_part.get(path) or self.of_folder.get(folder) or self.of_folder["core/base"]
 
 
 def changed_lines(commit):
