@@ -207,13 +207,7 @@ def check_table(lab, admin, manager):
     cluster.set_up()
     admin.chapter(f"The table under {manager.name}")
     table = Table(cluster, admin)
-    faults = []
-    for row in TABLE:
-        fault = table.check(row)
-        if fault and manager == PACEMAKER:  # On a busy machine, its fencer can miss a level that was just registered.
-            fault = table.check(row)
-        if fault:
-            faults.append(fault)
+    faults = [fault for row in TABLE if (fault := table.check(row))]
     admin.claim(not faults, "\n".join(faults) or f"all {len(TABLE)} rows hold")
     if manager == MAINSTAY:
         protects_the_configuration(cluster, admin)
