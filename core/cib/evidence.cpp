@@ -9,9 +9,11 @@
 #include <pugixml.hpp>
 
 #include "core/cib/history.h"
+#include "core/cib/query.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/unfinished.h"
+#include "core/cib/value_kind.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::cib {
@@ -154,7 +156,7 @@ std::vector<ActiveResource> active_resources(const Document& document, const std
 }
 
 void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,
-                   Erasure erasure) {
+                   model::Erasure erasure) {
   Document::Tree& tree = TreeAccess::of(document);
   for (const ActiveResource& each : resources) {
     if (!tree.histories.contains(each.node) && !find_node_state(tree, each.node)) {
@@ -170,8 +172,37 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
     if (each.may_be_promoted && !history.attribute(kUnprobed)) {
       set_attribute(history, kMayBePromoted, "true");
     }
-    set_attribute(history, kUnprobed, erasure == Erasure::refresh ? kAfterRefresh : "join");
+    set_attribute(history, kUnprobed, model::name_of(erasure));
     document.count_status_update();
+  }
+}
+
+void mark_refreshed(Document& document, const std::vector<ActiveResource>& resources) {
+  if (resources.empty()) {
+    return;
+  }
+  std::vector<std::string> ids;
+  std::map<std::string, bool> in_maintenance;  // by node
+  for (const ActiveResource& each : resources) {
+    ids.push_back(each.resource);
+    if (!in_maintenance.contains(each.node)) {
+      in_maintenance[each.node] = is_in_maintenance(document, each.node);
+    }
+  }
+  ids = undefined_resources(document, std::move(ids));
+  const std::set<std::string> deleted(ids.begin(), ids.end());
+  const std::set<std::string> unmanaged = unmanaged_resources(document);
+  const bool stops_deleted =
+      parse_boolean(cluster_option(document, "stop-removed-resources")).value_or(true);
+  for (const ActiveResource& each : resources) {
+    model::Erasure erasure = model::Erasure::refresh;
+    if (deleted.contains(each.resource)) {
+      erasure = in_maintenance[each.node] || !stops_deleted ? model::Erasure::release : erasure;
+    } else if (in_maintenance[each.node] ||
+               unmanaged.contains(each.resource.substr(0, each.resource.find(':')))) {
+      erasure = model::Erasure::adoption;
+    }
+    mark_unprobed(document, {each}, erasure);
   }
 }
 

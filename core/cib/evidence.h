@@ -10,6 +10,7 @@
 
 #include "core/cib/document.h"
 #include "core/model/agent_name.h"
+#include "core/model/erasure.h"
 
 namespace pugi {
 class xml_node;
@@ -51,15 +52,16 @@ std::vector<ActiveResource> active_resources(const Document& document, const std
 std::vector<ActiveResource> active_resources(const Document& document, const std::string& node,
                                              const std::string& resource);
 
-/// Why a resource has lost its history.
-enum class Erasure : std::uint8_t { join, refresh };
 /// Marks those of the resources whose last action or probe is no longer recorded. Until the result
 /// of the next one on that node, a marked resource may be active there. Unless a recurring monitor
 /// shows its state, the scheduler probes it whatever the options are.
 /// `may_be_promoted` lasts until a result shows the role, because that probe may fail or never run.
 /// Nodes without a node_state are skipped.
 void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,
-                   Erasure erasure);
+                   model::Erasure erasure);
+/// The same after a refresh. Each mark records how the resource is managed now, because the
+/// administrator may end the maintenance before the probe is planned.
+void mark_refreshed(Document& document, const std::vector<ActiveResource>& resources);
 /// Call it before a reload is recorded. Its entry counts as a start and replaces that of the
 /// promotion, so the instance would seem unpromoted.
 void keep_role(Document& document, const std::string& node, const std::string& resource);

@@ -167,7 +167,7 @@ Failures counted_failures(const Document& document, const std::string& node) {
 void keep_failures(Document& document, const std::string& node, const Failures& failures) {
   for (const auto& [resource, text] : failures) {
     mark_unprobed(document, {{.node = node, .resource = resource, .may_be_promoted = false}},
-                  Erasure::join);
+                  model::Erasure::join);
     set_attribute(resource_history(TreeAccess::of(document), node, resource), kKeptFailure, text);
   }
 }

@@ -17,6 +17,7 @@
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
+#include "core/model/erasure.h"
 #include "core/model/operation_codes.h"
 #include "core/model/setback.h"
 
@@ -44,6 +45,27 @@ bool is_failed_stop(const pugi::xml_node& operation) {
   const int status = operation.attribute("op-status").as_int();
   return operation.attribute("operation").value() == std::string_view("stop") && status >= 0 &&
          (status > 0 || operation.attribute("rc-code").as_int() != 0);
+}
+
+bool is_unmanaged(const pugi::xml_node& configuration, const pugi::xml_node& primitive) {
+  const auto own = [](const pugi::xml_node& owner, const char* name) -> std::optional<bool> {
+    for (const pugi::xml_node& set : owner.children("meta_attributes")) {
+      if (const pugi::xml_node pair = child_with(set, "nvpair", "name", name)) {
+        return parse_boolean(value_of(pair, "value"));
+      }
+    }
+    return std::nullopt;
+  };
+  const auto inherited = [&](const char* name) {
+    for (pugi::xml_node owner = primitive; owner.parent() != configuration;
+         owner = owner.parent()) {
+      if (const std::optional<bool> value = own(owner, name)) {
+        return value;
+      }
+    }
+    return own(configuration.child("rsc_defaults"), name);
+  };
+  return !inherited("is-managed").value_or(true) || inherited("maintenance").value_or(false);
 }
 
 }  // namespace
@@ -104,24 +126,19 @@ bool is_managed(const Document& document, const std::string& node, const std::st
       configuration.child("resources").find_node([&](const pugi::xml_node& each) {
         return resource == value_of(each, "id") && each.name() == std::string_view("primitive");
       });
-  const auto own = [](const pugi::xml_node& owner, const char* name) -> std::optional<bool> {
-    for (const pugi::xml_node& set : owner.children("meta_attributes")) {
-      if (const pugi::xml_node pair = child_with(set, "nvpair", "name", name)) {
-        return parse_boolean(value_of(pair, "value"));
-      }
+  return primitive && !is_unmanaged(configuration, primitive) && !is_in_maintenance(document, node);
+}
+
+std::set<std::string> unmanaged_resources(const Document& document) {
+  std::set<std::string> unmanaged;
+  const pugi::xml_node configuration = document.root().child("configuration");
+  configuration.child("resources").find_node([&](const pugi::xml_node& each) {
+    if (each.name() == std::string_view("primitive") && is_unmanaged(configuration, each)) {
+      unmanaged.emplace(value_of(each, "id"));
     }
-    return std::nullopt;
-  };
-  const auto inherited = [&](const char* name) {
-    for (pugi::xml_node owner = primitive; owner; owner = owner.parent()) {
-      if (const std::optional<bool> value = own(owner, name)) {
-        return value;
-      }
-    }
-    return own(configuration.child("rsc_defaults"), name);
-  };
-  return primitive && inherited("is-managed").value_or(true) &&
-         !inherited("maintenance").value_or(false) && !is_in_maintenance(document, node);
+    return false;
+  });
+  return unmanaged;
 }
 
 bool is_fencing_enabled(const Document& document) {
@@ -196,6 +213,12 @@ bool is_recorded(const Document& document, const std::string& node, const std::s
   return !child_with(history_of(document, node, resource), "lrm_rsc_op", "transition-key",
                      transition_key)
               .empty();
+}
+
+bool awaits_release(const Document& document, const std::string& node,
+                    const std::string& resource) {
+  return model::erasure_named(value_of(history_of(document, node, resource), kUnprobed)) ==
+         model::Erasure::release;
 }
 
 bool is_unprobed(const Document& document, const std::string& node, const std::string& resource) {

@@ -2,6 +2,7 @@
 // The few questions that the controller asks a CIB, for those who may not see XML.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +28,8 @@ bool is_in_maintenance(const Document& document, const std::string& node);
 /// False if the node, the resource or one of its parents is in maintenance mode, or if the resource
 /// is unmanaged or does not exist. Rules are not evaluated.
 bool is_managed(const Document& document, const std::string& node, const std::string& resource);
+/// The primitives that their meta attributes, or inherited ones, make unmanaged on every node.
+std::set<std::string> unmanaged_resources(const Document& document);
 
 bool is_fencing_enabled(const Document& document);
 
@@ -62,6 +65,8 @@ bool is_recorded(const Document& document, const std::string& node, const std::s
 
 /// See mark_unprobed().
 bool is_unprobed(const Document& document, const std::string& node, const std::string& resource);
+/// Whether that mark is model::Erasure::release. The result of any probe would remove it.
+bool awaits_release(const Document& document, const std::string& node, const std::string& resource);
 
 /// Whether the options let a resource run on a node without being probed there. Without a name,
 /// any node counts.

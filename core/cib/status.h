@@ -19,9 +19,8 @@ inline constexpr const char* kShutdownLock = "shutdown-lock";
 /// resource. It stays until the next action on this node has ended, whatever becomes of the
 /// source's history.
 inline constexpr const char* kArrivingFrom = "mainstay-arriving-from";
-/// Attribute of an lrm_resource: see mark_unprobed(). Its value is the cause.
+/// Attribute of an lrm_resource: see mark_unprobed(). Its value names a model::Erasure.
 inline constexpr const char* kUnprobed = "mainstay-unprobed";
-inline constexpr const char* kAfterRefresh = "refresh";
 /// Attribute of an lrm_resource: the instance may be promoted, although its entries do not show it.
 inline constexpr const char* kMayBePromoted = "mainstay-may-be-promoted";
 /// Attribute of an lrm_resource: see keep_failures(). Its entry has the call ID 1 if it was the

@@ -16,6 +16,7 @@
 #include "core/base/time.h"
 #include "core/model/agent_name.h"
 #include "core/model/constraints.h"
+#include "core/model/erasure.h"
 #include "core/model/node_map.h"
 #include "core/model/policies.h"
 #include "core/model/reason.h"
@@ -119,8 +120,8 @@ enum class Health { red, yellow, green };
 
 /// A resource that has lost its history on a node on which it may be active.
 struct UnprobedResource {
-  int resource = -1;          ///< for an anonymous clone, a member of any instance
-  bool is_refreshed = false;  ///< an administrator has erased the history
+  int resource = -1;  ///< for an anonymous clone, a member of any instance
+  Erasure erasure = Erasure::join;
   /// A monitor was in flight when the history was erased. Its result does not replace the probe.
   bool has_only_monitors = false;
 };

@@ -10,7 +10,8 @@ add_executable(simulation_generated
   main.cpp run.cpp
   oracle/action_log.cpp oracle/causes.cpp oracle/configuration.cpp oracle/counters.cpp oracle/expectations.cpp
   oracle/lasting_failures.cpp oracle/notification_check.cpp oracle/obstacles.cpp oracle/oracle.cpp oracle/order_check.cpp oracle/outcome.cpp
-  oracle/partition_check.cpp oracle/plans.cpp oracle/recovery_check.cpp oracle/scope.cpp oracle/status_check.cpp oracle/tally.cpp oracle/waivers.cpp
+  oracle/partition_check.cpp oracle/plans.cpp oracle/recovery_check.cpp oracle/releases.cpp oracle/scope.cpp oracle/status_check.cpp
+  oracle/tally.cpp oracle/waivers.cpp
   world/administrator.cpp world/agent_host.cpp world/cib_command.cpp world/cluster_command.cpp world/corosync.cpp
   world/corosync_helper.cpp world/cpg_client.cpp world/daemon.cpp world/disk.cpp world/faults.cpp world/fence_agent.cpp
   world/helper.cpp world/links.cpp world/node.cpp world/process_group.cpp world/process_loop.cpp world/programs.cpp

@@ -173,7 +173,8 @@ void LocalActions::probe_forgotten(const std::vector<std::string>& started) {
     probe_hidden(started);
   }
   for (const std::string& resource : cib::undefined_resources(node_.cib(), started)) {
-    if (cib::has_history(node_.cib(), node_.self().name, resource)) {
+    if (cib::has_history(node_.cib(), node_.self().name, resource) ||
+        cib::awaits_release(node_.cib(), node_.self().name, resource)) {
       continue;
     }
     node_.emit(parts_.local.order(probe_of_started(resource, node_.self().name, "0:0:7:" + uuid_),

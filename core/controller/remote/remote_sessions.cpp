@@ -317,6 +317,7 @@ void RemoteSessions::probe_deleted(const std::string& name, const link::Started&
   for (const std::string& resource : started.resources) {
     if (run.actions.size() < link::kWindow && is_plain_name(resource) &&
         !cib::has_history(node_.cib(), name, resource) &&
+        !cib::awaits_release(node_.cib(), name, resource) &&
         !cib::has_resource(node_.cib(), resource)) {
       run.actions.push_back(probe_of_started(
           resource, name, formatted("{}:0:{}:{}", ++probes_, model::kOcfNotRunning, uuid_)));

@@ -21,7 +21,7 @@ void Evidence::forget_history(const std::string& node) {
   if (cib_.supports(Feature::protected_history)) {
     auto targets = cib::forget_migration_targets(cib_.document(), node, cib_.evidence());
     std::erase_if(targets, [this](const auto& target) { return !accepts_actions_(target.node); });
-    mark_unprobed(targets, cib::Erasure::join);
+    mark_unprobed(targets, model::Erasure::join);
   }
   cib::forget_node_history(cib_.document(), node);
 }
@@ -36,7 +36,7 @@ void Evidence::replace_history(const std::string& node, std::vector<cib::ActiveR
     active.push_back({.node = node, .resource = resource});
   }
   forget_history(node);
-  mark_unprobed(active, cib::Erasure::join);
+  mark_unprobed(active, model::Erasure::join);
 }
 
 void Evidence::continue_history(const std::string& node, const std::vector<std::string>& started,
@@ -60,7 +60,7 @@ void Evidence::continue_history(const std::string& node, const std::vector<std::
 }
 
 void Evidence::mark_unprobed(const std::vector<cib::ActiveResource>& resources,
-                             cib::Erasure erasure) {
+                             model::Erasure erasure) {
   if (cib_.supports(Feature::lasting_evidence)) {
     cib::mark_unprobed(cib_.document(), resources, erasure);
   }
@@ -87,7 +87,7 @@ void Evidence::clear_history(const DispatchedAction& action) {
       cib::forget_resource(cib_.document(), action.node, action.resource);
     }
   }
-  mark_unprobed(active, cib::Erasure::join);
+  mark_unprobed(active, model::Erasure::join);
 }
 
 Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
@@ -110,7 +110,11 @@ Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::st
   std::erase_if(active, [this](const cib::ActiveResource& each) {
     return cib::is_unprobed(cib_.document(), each.node, each.resource);
   });
-  mark_unprobed(active, cib::Erasure::refresh);
+  if (cib_.supports(Feature::lasting_refresh)) {
+    cib::mark_refreshed(cib_.document(), active);
+  } else {
+    mark_unprobed(active, model::Erasure::refresh);
+  }
   return done;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// A resource that was started on a node stays known until a stop succeeds, a probe does not find it
-// or the node is fenced. This class keeps that true when operation history is erased.
+// A resource that was started on a node stays known until a stop succeeds, a probe does not find
+// it, the node is fenced, or an administrator releases it (model::Erasure). This class keeps that
+// true when operation history is erased.
 #pragma once
 
 #include <functional>
@@ -47,7 +48,7 @@ class Evidence {
  private:
   void replace_history(const std::string& node, std::vector<cib::ActiveResource> active,
                        const std::vector<std::string>& started);
-  void mark_unprobed(const std::vector<cib::ActiveResource>& resources, cib::Erasure erasure);
+  void mark_unprobed(const std::vector<cib::ActiveResource>& resources, model::Erasure erasure);
 
   ReplicatedCib& cib_;
   NodeFilter accepts_actions_;

@@ -39,7 +39,7 @@ void Replica::stand_alone(std::uint32_t id, const Member& self,
   for (const std::string& resource : inherited) {
     active.push_back({.node = self.name, .resource = resource});
   }
-  cib::mark_unprobed(parts_->cib.document(), active, cib::Erasure::join);
+  cib::mark_unprobed(parts_->cib.document(), active, model::Erasure::join);
   parts_->cib.advance();
 }
 

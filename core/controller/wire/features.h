@@ -55,6 +55,7 @@ enum class Feature {
   merged_messages,      ///< the frequent messages of all kinds share payloads
   chained_monitors,     ///< a start carries the monitors that follow it
   ignored_attributes,   ///< an attribute that no plan reads needs no new report of the DC
+  lasting_refresh,      ///< the mark of a refresh records whether the resource was unmanaged
 };
 
 constexpr int level_of(Feature feature) {
@@ -102,6 +103,7 @@ constexpr int level_of(Feature feature) {
     case Feature::merged_messages:
     case Feature::chained_monitors:
     case Feature::ignored_attributes:
+    case Feature::lasting_refresh:
       return 5;
   }
   return kLevel;

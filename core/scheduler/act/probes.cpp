@@ -288,12 +288,23 @@ class Probes {
       probe = add_probe(index, node);
     }
     wait_until_known({probe, -1, {}}, index);
-    const model::Resource& resource = plan_.resource(index);
-    if (unprobed.is_refreshed && (!resource.managed || plan_.node(node).maintenance)) {
-      // A surplus instance of a clone is also removed, but it has a parent.
-      const bool is_deleted = resource.removed && resource.parent < 0;
-      plan_.table[probe].meta[is_deleted ? model::kReleases : model::kAdoptsParameters] = "true";
+    if (const char* const effect = effect_of_probe(unprobed.erasure, index, node)) {
+      plan_.table[probe].meta[effect] = "true";
     }
+  }
+
+  /// The name of a meta attribute, or null for an ordinary probe.
+  const char* effect_of_probe(model::Erasure erasure, int index, int node) const {
+    const model::Resource& resource = plan_.resource(index);
+    // A surplus instance of a clone is also removed, but it has a parent.
+    if (resource.removed && resource.parent < 0) {
+      return erasure == model::Erasure::release ? model::kReleases : nullptr;
+    }
+    if (erasure == model::Erasure::refresh) {
+      // The mark takes no account of rules, and 0.4.0 writes no other mark for a refresh.
+      return !resource.managed || plan_.node(node).maintenance ? model::kAdoptsParameters : nullptr;
+    }
+    return erasure == model::Erasure::join ? nullptr : model::kAdoptsParameters;
   }
 
   bool is_known(int index, int node) const { return plan_.resource(index).known_on[node]; }

@@ -64,7 +64,7 @@ void read_mark(Reading& reading, pugi::xml_node xml, int node) {
   } else if (can_be_probed(reading, node)) {
     reading.node(node).unprobed.push_back(
         {.resource = index,
-         .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh),
+         .erasure = model::erasure_named(attr_view(xml, cib::kUnprobed)),
          .has_only_monitors = has_only_monitors(xml)});
   }
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/model/operation_codes.h"
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/oracle/order_check.h"
 #include "tests/simulation/oracle/recovery_check.h"
@@ -100,6 +101,7 @@ void Oracle::on_hand_over(const Node& node, Exception exception) {
 /// The marks of a resource are removed with it.
 void Oracle::on_command(Node& node, const Args& args) {
   world_.causes.on_command(node, args);
+  world_.releases.on_command(node.id, args);
   has_lost_state_ = has_lost_state_ || loses_state(args);
   if (args[0] == "resource" && (args[1] == "delete" || args[1] == "rename")) {
     removed_.insert(args.at(2));
@@ -127,6 +129,9 @@ Action Oracle::action_of(const Node& node, const model::ActionRequest& request) 
 }
 
 void Oracle::on_request(const Node& node, const model::ActionRequest& request) {
+  if (request.meta.contains(model::kReleases)) {
+    record(world_.releases.on_release(node.id, primitive_of(request.resource)));
+  }
   if (request.interval == Duration{0}) {
     for (const Check& check : check_exclusion(world_, action_of(node, request))) {
       record(check);
@@ -234,6 +239,7 @@ void Oracle::on_fenced(const Node& node) {
 }
 
 void Oracle::on_acknowledged(const Node& node, const Args& args) {
+  world_.releases.on_acknowledged(node.id, args);
   const bool is_removed =
       std::ranges::any_of(args, [this](const std::string& id) { return removed_.contains(id); });
   const std::string evidence = evidence_of(args);

@@ -162,13 +162,9 @@ class Exceptions {
                                  : Exception();
     // As in Pacemaker, both ends of an abandoned live migration are shown until their stops.
     const bool awaits_stops = spans_nodes && frozen == kBlockedStop;
-    // As in Pacemaker, a refresh in maintenance releases the service of a deleted resource.
-    const bool may_be_released =
-        !configuration_.primitives.contains(id) &&
-        (world_.so_far.sets("refresh") || world_.so_far.sets("cleanup")) &&
-        (world_.so_far.sets("maintenance") || world_.so_far.sets("stop-removed-resources=false"));
     return first_of({{is_unmanaged, "the resource is unmanaged"},
-                     {may_be_released, "a refresh may have released the deleted resource"},
+                     {world_.releases.is_released(node_id(fact.node), id),
+                      "a refresh has released the resource"},
                      {awaits_stops, kBlockedStop},
                      {may_forget, "failure-timeout, with 0.1.0"},
                      {may_be_unmonitored, "a service has crashed, and an action is blocked"},

@@ -16,6 +16,7 @@
 #include "tests/simulation/oracle/counters.h"
 #include "tests/simulation/oracle/lasting_failures.h"
 #include "tests/simulation/oracle/oracle.h"
+#include "tests/simulation/oracle/releases.h"
 #include "tests/simulation/world/administrator.h"
 #include "tests/simulation/world/corosync.h"
 #include "tests/simulation/world/event_loop.h"
@@ -81,6 +82,7 @@ struct World {
   ActionLog actions{loop};
   Causes causes{*this};
   LastingFailures failures{*this};
+  Releases releases{scenario};
   Counters counters{loop, scenario.has_expectations()};
   Oracle oracle;
 

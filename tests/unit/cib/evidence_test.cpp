@@ -7,6 +7,7 @@
 
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
+#include "core/cib/status.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay::cib {
@@ -39,16 +40,37 @@ TEST(Evidence, AStartCountsWhateverAMonitorOfTheRoleStoppedReports) {
 TEST(Evidence, AMarkLastsUntilItIsForgotten) {
   Document cib = test::Cib{.nodes = test::nodes(2), .status = {test::node_state(1)}}.document();
   mark_unprobed(cib, {{.node = "node1", .resource = "A"}, {.node = "node2", .resource = "A"}},
-                Erasure::join);
+                model::Erasure::join);
   EXPECT_TRUE(may_run_resources(cib, "node1"));
   EXPECT_EQ(active_resources(cib, "").size(), 1U);
   forget_marks(cib);
   EXPECT_FALSE(may_run_resources(cib, "node1"));
 }
 
+/// The mark of A after a refresh.
+std::string mark_in(test::Cib cib) {
+  cib.nodes = test::nodes(1);
+  cib.status = {test::node_state(1)};
+  Document document = cib.document();
+  mark_refreshed(document, {{.node = "node1", .resource = "A"}});
+  return document.root().select_node("//lrm_resource").node().attribute(kUnprobed).value();
+}
+
+TEST(Evidence, ARefreshRecordsHowTheResourceIsManaged) {
+  const test::Element plain = test::primitive("A");
+  const test::Element unmanaged = test::primitive("A").meta({{"is-managed", "false"}});
+  EXPECT_EQ(mark_in({.resources = {plain}}), "refresh");
+  EXPECT_EQ(mark_in({.resources = {unmanaged}}), "adoption");
+  EXPECT_EQ(mark_in({.properties = {{"maintenance-mode", "true"}}, .resources = {plain}}),
+            "adoption");
+  EXPECT_EQ(mark_in({}), "refresh");
+  EXPECT_EQ(mark_in({.properties = {{"maintenance-mode", "true"}}}), "release");
+  EXPECT_EQ(mark_in({.properties = {{"stop-orphan-resources", "false"}}}), "release");
+}
+
 TEST(Evidence, AMarkOutlastsACancelledMonitor) {
   Document cib = test::Cib{.nodes = test::nodes(1), .status = {test::node_state(1)}}.document();
-  mark_unprobed(cib, {{.node = "node1", .resource = "A"}}, Erasure::refresh);
+  mark_unprobed(cib, {{.node = "node1", .resource = "A"}}, model::Erasure::refresh);
   const Duration interval{1000};
   record_operation(
       cib, {.node = "node1", .resource = "A", .operation = "monitor", .interval = interval});
