@@ -138,6 +138,8 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "priority-fencing-delay", Kind::time, "0s", kController,
      "Delay before fencing the node whose resources have the highest total priority. When two "
      "nodes try to fence each other, the delay lets that node survive. 0 disables the delay"},
+    {kCluster, "remove-after-stop", Kind::boolean, "false", kUnread,
+     "In Pacemaker 2, whether the history of a resource is erased after its stop"},
     {kCluster, "self-healing", Kind::boolean, "false", kScheduler,
      "Whether the cluster retries failed resources, moves a resource that keeps failing, and "
      "clears recovered failures, without a cleanup by an administrator",
@@ -167,6 +169,9 @@ constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "symmetric-cluster", Kind::boolean, "true", kScheduler,
      "Whether resources may run on any node by default. If false, a resource runs only on nodes "
      "that a location constraint allows"},
+    {kCluster, "transition-delay", Kind::time, "0s", kController,
+     "Time that the cluster waits after a change or a failure before it reacts, so that it can "
+     "react to related events together. This delays every recovery, including fencing"},
 
     {kResource, "agent-implementation", Kind::text, "", kAgents,
      "Set to 'shell' to run the agent's script even if a native agent exists. By default, the "

@@ -23,7 +23,8 @@ add_test(NAME component_crm_mon
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_mon.py --tool ${CMAKE_BINARY_DIR}/crm/crm_mon --seed 1 --count ${shown_cibs})
 add_test(NAME component_crm_tools
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_tools.py --tools ${CMAKE_BINARY_DIR}/crm)
-mainstay_describe_tests(component_crm_mon component_crm_tools LABEL component TIMEOUT 300)
+add_test(NAME component_properties COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/properties.py $<TARGET_FILE:mainstay>)
+mainstay_describe_tests(component_crm_mon component_crm_tools component_properties LABEL component TIMEOUT 300)
 mainstay_describe_tests(component_differential component_differential_stories LABEL component TIMEOUT 600)
 
 set(compare ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>

@@ -383,13 +383,25 @@ void DesignatedController::lead(const QuorumInfo& quorum_info,
   report(silent_hosts);
 }
 
+/// The transition-delay counts from the first event, so that later ones cannot postpone a recovery.
+/// A node that is alone has a deadline for its stops.
+TimePoint DesignatedController::next_plan_time(bool alone) {
+  const TimePoint now = node_.now().steady;
+  if (!term_->outdated || alone) {
+    return log_.pace.next(now);
+  }
+  term_->outdated_since = term_->outdated_since.value_or(now);
+  return std::max(log_.pace.next(now),
+                  *term_->outdated_since + cib::cluster_duration(node_.cib(), "transition-delay"));
+}
+
 /// Returns whether the newest plan is complete and up to date.
 bool DesignatedController::plan_if_due(bool alone) {
   Term& own = *term_;
   const Transition* newest = own.transitions.newest();
   if (!own.pending &&
       (own.outdated || own.needs_plan || (newest != nullptr && newest->needs_next_plan()))) {
-    if (const TimePoint next = log_.pace.next(node_.now().steady); next > node_.now().steady) {
+    if (const TimePoint next = next_plan_time(alone); next > node_.now().steady) {
       node_.emit(ArmTimer{plan_timer, next});
       return false;
     }
@@ -520,6 +532,7 @@ planner::Situation DesignatedController::situation(bool alone) {
 void DesignatedController::plan(bool alone) {
   Term& own = *term_;
   own.outdated = own.needs_plan = own.superseded = own.only_probes = false;
+  own.outdated_since.reset();
   own.probes_until = {};
   own.planned_for = node_.nodes().quorum_info();
   log_.pace.planned(node_.now().steady);

@@ -115,6 +115,7 @@ class DesignatedController {
     bool needs_review = false;  ///< see review_ended_transitions()
     bool pauses = false;        ///< see watch_restarts()
     Transitions transitions;
+    std::optional<TimePoint> outdated_since;  ///< see next_plan_time()
     std::optional<Review> review;
     std::optional<PendingPlan> pending;
     bool superseded = false;      ///< see BackgroundPlan
@@ -163,6 +164,7 @@ class DesignatedController {
   void review_ended_transitions();
   void review_setbacks();
   planner::Situation situation(bool alone);
+  TimePoint next_plan_time(bool alone);
   bool plan_if_due(bool alone);
   void plan(bool alone);
   Transition* install(Result<planner::Plan> made);

@@ -52,6 +52,7 @@ VALUES = {
     ("cluster", "lost-daemon-timeout"): (("30s", "60s"), "with 0s, a restart of the daemon is a cause for fencing"),
     ("cluster", "shutdown-escalation"): (("2min", "20min"), "a shutdown must have the time to stop the resources"),
     ("cluster", "priority-fencing-delay"): (("0s", "5s"), "a longer delay only makes the run longer"),
+    ("cluster", "transition-delay"): (("0s", "2s"), "a longer delay only makes the run longer"),
     ("cluster", "load-threshold"): (("80%", "200%"), "it is a percentage"),
     ("resource", "agent-implementation"): (("shell",), "it is a string"),
     ("resource", "requires"): (("fencing",), "quorum and nothing are unsafe by design, and no device unfences"),

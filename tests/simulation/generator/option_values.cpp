@@ -22,6 +22,8 @@ constexpr auto kLimits = std::to_array<OptionLimit>({
      "The setting `fencing` chooses it together with the watchdog devices"},
     {cluster, "no-quorum-policy", "demote fence freeze suicide",
      "The setting of this name chooses `ignore`, which is safe only with fencing-action=off"},
+    {cluster, "transition-delay", "2s",
+     "Longer delays add up to more than the time for a recovery"},
     {resource, "agent-implementation", "", kOfAgentHost},
     {resource, "container", "", kOfGuest},
     {resource, "health-check-url", "", kOfAgentHost},
