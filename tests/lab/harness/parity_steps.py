@@ -58,17 +58,17 @@ def _command(line):
     return Step(line, lambda cluster: cluster.run(line))
 
 
-def _refresh(resource):
-    """Pacemaker stops the dependents of a refreshed resource until its probes end, unless the cluster is in maintenance mode. mainstay
-    must not stop them in any mode, so only Pacemaker gets that protection."""
-    refresh = _command(f"crm_resource --refresh -r {resource}")
-    protected = _procedure(f"{MAINTENANCE} -v true", refresh, f"{MAINTENANCE} -v false")
+def _erase_history(options):
+    """After a refresh or a cleanup, Pacemaker stops the dependents of a resource until its probes end, unless the cluster is in
+    maintenance mode. mainstay must not stop them in any mode, so only Pacemaker gets that protection."""
+    erase = _command(f"crm_resource {options}")
+    protected = _procedure(f"{MAINTENANCE} -v true", erase, f"{MAINTENANCE} -v false")
 
     def apply(cluster):
         needs_protection = cluster.manager is PACEMAKER and cluster.run(f"{MAINTENANCE} -G -q", check=False).out.strip() != "true"
-        (protected if needs_protection else refresh).apply(cluster)
+        (protected if needs_protection else erase).apply(cluster)
 
-    return Step(refresh.text, apply)
+    return Step(erase.text, apply)
 
 
 def _crash(cluster, resource, node):
@@ -119,8 +119,8 @@ def commands(dice, cluster):
         f"crm_resource --ban -r P-clone -N {node} --promoted",
         f"crm_resource --clear -r {movable}",
         f"crm_resource --meta -r {dice.choice((*MOVABLE, 'C-clone'))} -p target-role -v Stopped",
-        f"crm_resource -r {single} -p colour -v c{dice.randrange(1000)}",
-        "crm_resource --cleanup")] + [_refresh(movable)]
+        f"crm_resource -r {single} -p colour -v c{dice.randrange(1000)}")]
+    steps += [_erase_history("--cleanup"), _erase_history(f"--refresh -r {movable}")]
     absent = [name for name in cluster.lab.hosts if name not in cluster.members]
     if absent:
         return steps + 6 * [Step(f"start {absent[0]}", lambda each: each.start(absent[0]))]
@@ -158,7 +158,7 @@ def procedures(dice, cluster):
         (f"crm_resource --meta -r {resource} -p {name} -v {value}", f"crm_resource --meta -r {resource} -d {name}")
         for name, value in (("is-managed", "false"), ("maintenance", "true"))]
     update = f"crm_resource -r {resource} -p colour -v c{dice.randrange(1000)}"
-    refresh, cleanup = _refresh(resource), f"crm_resource --cleanup -r {resource}"
+    refresh, cleanup = _erase_history(f"--refresh -r {resource}"), _erase_history(f"--cleanup -r {resource}")
     begin, end = dice.choice(frames)
     steps = [_procedure(begin, *work, end) for work in ((refresh,), (update, refresh), (update, refresh, cleanup), (update, cleanup))]
     steps.append(_procedure(f"crm_standby -N {node} -v on", f"crm_standby -N {node} -v off"))
@@ -166,7 +166,7 @@ def procedures(dice, cluster):
     if not cluster.remotes and len(cluster.members) == len(cluster.lab.hosts):
         on_node = f"crm_attribute -t nodes -N {node} -n maintenance"
         # A restart of the daemon erases the node's fail counts under Pacemaker, and keeps them under mainstay.
-        clear = f"crm_resource --cleanup -N {node}"
+        clear = _erase_history(f"--cleanup -N {node}")
         steps += [_procedure(clear, frames[0][0], _restart_daemon(node), frames[0][1]),
                   _procedure(clear, f"{on_node} -v true", _restart_daemon(node), f"{on_node} -D")]
     return steps
