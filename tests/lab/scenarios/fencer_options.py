@@ -114,7 +114,8 @@ TABLE = (
     Row("the next level", (f"{LISTED} fails=off pcmk_off_retries=1", LISTED, LISTED), "-F vm", "a off plug=vm, c off plug=vm",
         levels=("vm 1 a b", "vm 2 c")),
     Row("a level with a missing device", (LISTED,), "-F vm", "a off plug=vm", levels=("vm 1 none", "vm 2 a")),
-    Row("a level by pattern", (LISTED, LISTED), "-F vm", "b off plug=vm", levels=("@^v 1 b",)),
+    # Pacemaker ignores patterns for a target that has ever had a level of its own.
+    Row("a level by pattern", 2 * ("pcmk_host_list=box",), "-F box", "b off plug=box, a off plug=box", levels=("@^bo 1 b a",)),
     Row("a level in another case", (LISTED, LISTED), "-F vm", "a off plug=vm, b off plug=vm", levels=("VM 1 a b",),
         pacemaker={"levels": ("vm 1 a b",)}),
     Row("a reboot by two devices", (LISTED, LISTED), "-B vm", "a off plug=vm, b off plug=vm, a on plug=vm, b on plug=vm",
