@@ -55,6 +55,9 @@ class Run:
         wait_until_healed(cluster)
         self.writers.wait_for_writes()
         self.writers.verify(since=begin)
+        # Only an administrator deletes these, and a hundred faults would fill the small disk with them.
+        aside = f"{cluster.layout.pgdata}.mainstay"
+        cluster.on_each(lambda node: cluster.run(node, f"rm -rf {aside}/wal-* {aside}/kept-*"))
         powered_off = [node for node, state in cluster.lab.bmcs.switched[switched:] if state == "off"]
         self.history[-1] += (f"; healthy after {time.monotonic() - begin:.1f} s, {self.writers.longest_gap(begin):.1f} s without writes" +
                              "".join(f", {node} was powered off" for node in powered_off))
