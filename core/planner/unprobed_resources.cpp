@@ -81,6 +81,28 @@ void wait_within_sets(const Draft& draft, const Indices& actions, const Indices&
   }
 }
 
+/// Another partition may start these resources soon. So a withdrawal waits only for the related
+/// resources that were active on its own node. They may require it, or their stops may still run.
+Waits for_urgent_withdrawals(const Draft& draft, const Indices& withdrawals,
+                             const Indices& erased) {
+  std::map<std::string, Wait> by_node;
+  for (const std::size_t index : erased) {
+    if (draft.is_unobstructed(index) && draft.can_start(index)) {  // Any other might never run.
+      by_node[draft[index].node].after.push_back(index);
+    }
+  }
+  for (const std::size_t index : withdrawals) {
+    if (const auto found = by_node.find(draft[index].node); found != by_node.end()) {
+      found->second.actions.push_back(index);
+    }
+  }
+  Waits waits;
+  for (const auto& [node, wait] : by_node) {
+    wait_within_sets(draft, wait.actions, wait.after, waits);
+  }
+  return waits;
+}
+
 /// The balance of the nodes and their capacity also connect resources that have no relation. A
 /// start on another node than in the alternative harms nothing, unless the nodes have a capacity.
 Indices doubtful_changes(const Draft& draft, Indices changes) {
@@ -122,13 +144,13 @@ Wait for_guests_in_use(const Draft& draft, const Uncertainty& found) {
 }  // namespace
 
 Waits for_unprobed_resources(const Draft& draft) {
-  if (draft.is_stopping_everything()) {
-    return {};
-  }
   const Uncertainty found = find_uncertainty(draft);
   Indices withdrawals = found.changes;
   std::erase_if(withdrawals,
                 [&](std::size_t index) { return !is_withdrawal(subject_of(draft[index])); });
+  if (draft.is_stopping_everything()) {
+    return for_urgent_withdrawals(draft, withdrawals, found.erased);
+  }
   Waits waits;
   wait_within_sets(draft, withdrawals, found.unknown, waits);
   if (!found.unknown.empty() && !found.changes.empty()) {
