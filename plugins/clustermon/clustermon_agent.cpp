@@ -156,7 +156,7 @@ bool user_exists(const std::string& name) {
 class ClusterMonAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
-    if (find_daemon(context)) {
+    if (search_daemon(context)) {
       return ActionResult::ok();
     }
     if (ActionResult checked = validate_all(context); checked.code != OcfExitCode::success) {
@@ -189,13 +189,7 @@ class ClusterMonAgent final : public agent::ResourceAgent {
   }
 
   ActionResult monitor(const ActionContext& context) override {
-    if (find_daemon(context)) {
-      return ActionResult::ok();
-    }
-    // No stop follows a probe that reports "not running".
-    return context.is_probe() && search_daemon(context)
-               ? ActionResult::failed("crm_mon is running, but its PID file is missing")
-               : ActionResult::not_running();
+    return search_daemon(context) ? ActionResult::ok() : ActionResult::not_running();
   }
 
   ActionResult validate_all(const ActionContext& context) override {

@@ -253,6 +253,10 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
   if (settings.warning && judges_configuration(context)) {
     context.log(LogSeverity::warning, *settings.warning);
   }
+  if (auto complaint = check_announcement(context, settings);
+      complaint && context.judges_parameters()) {
+    return *complaint;
+  }
   if (!context.judges_parameters()) {
     forget_what_is_wrong(settings, *target.netlink);
   }
@@ -293,10 +297,6 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
     return ActionResult::decline("an InfiniBand interface requires the OCF script");
   }
   if (auto complaint = choose_label(context, target)) {
-    return *complaint;
-  }
-  if (auto complaint = check_announcement(context, settings);
-      complaint && context.judges_parameters()) {
     return *complaint;
   }
   return target;

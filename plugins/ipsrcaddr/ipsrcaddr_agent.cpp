@@ -302,6 +302,8 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
         Route& network = target.network ? *target.network : target.network.emplace(route);
         network.protocol = route.protocol != RTPROT_BOOT ? route.protocol : network.protocol;
         network.metric = route.metric != 0 ? route.metric : network.metric;
+        // A start with another metric has added a route of its own.
+        network.source = route.source == settings.address ? route.source : network.source;
       }
     }
   }

@@ -140,7 +140,10 @@ class Link {
   ActionResult create() const {
     std::error_code error;
     if (!suffix_.empty()) {
-      fs::rename(path_, backup(), error);
+      // Like the script's mv, this moves the file into an earlier backup that is a directory.
+      const fs::path place = backup();
+      const bool is_directory = fs::is_directory(fs::symlink_status(place, error));
+      fs::rename(path_, is_directory ? place / path_.filename() : place, error);
       if (error && error != std::errc::no_such_file_or_directory) {
         return failure("rename " + path_.string() + " to " + backup(), error);
       }

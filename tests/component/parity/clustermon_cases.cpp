@@ -75,13 +75,13 @@ TEST(ClusterMon, SecondStartKeepsTheDaemon) {
   EXPECT_EQ(steps.size(), 3U);
 }
 
-TEST(ClusterMon, StopsTheDaemonAfterItsPidFileWasRemoved) {
+TEST(ClusterMon, FindsAndStopsTheDaemonAfterItsPidFileWasRemoved) {
   const auto steps =
       tell_natively(kClusterMon, {.name = "",
                                   .story = {"start", "!mv /run/mon/pid /run/first", "probe", "stop",
                                             "!! grep -qs . /proc/$(cat /run/first)/cmdline"}});
   ASSERT_EQ(steps.size(), 3U);
-  EXPECT_EQ(steps[1]["code"], 1);
+  EXPECT_EQ(steps[1]["code"], 0);
   EXPECT_EQ(steps[2]["code"], 0);
 }
 

@@ -114,6 +114,8 @@ IPADDR2 = Agent(
         Difference("A repeated start removes the address from its earlier place", lambda d: d.is_of("start") and has_removed_more(d)),
         Difference("The agent checks the label with every version of the script",
                    lambda d: "label missing" not in d.script and "label" in d.reason and d.answers(FAILED, OK)),
+        Difference("The agent ignores the label of an IPv6 address",
+                   lambda d: ":" in d.parameters["ip"] and d.answers(OK, FAILED) and re.search("partial3|label missing", d.their_reason)),
         Difference("The script accepts the label on any address",
                    lambda d: d.has("added with another mask") and "label" in d.reason and d.answers(FAILED, OK)),
         Difference("With `proto`, the address still gets the network's broadcast address",

@@ -3,7 +3,7 @@
 
 import os
 
-from comparison import BAD_ARGUMENTS, FAILED, NOT_CONFIGURED, OK
+from comparison import BAD_ARGUMENTS, FAILED, NOT_CONFIGURED, NOT_RUNNING, OK
 from network_agents import LINK_CHANGES, build_network
 from sequence import LIFE, Agent, Difference
 from storage_agents import is_alive
@@ -139,8 +139,12 @@ PSEUDO_AGENTS = [
               Difference("A start does not start a second daemon",
                          lambda d: d.is_of("start") and d.ours == OK and len(d.our_state["daemons"]) == 1 < len(d.their_state["daemons"])),
               Difference("A start with an invalid `update` returns exit code 2", lambda d: d.is_of("start") and d.ours == BAD_ARGUMENTS),
+              Difference("`validate-all` does not check `extra_options`",
+                         lambda d: d.is_of("validate-all") and "extra_options" in d.parameters and d.answers(OK, BAD_ARGUMENTS)),
               Difference("the start fails with its error message", lambda d: "cannot start crm_mon" in d.reason and d.answers(FAILED, OK)),
               Difference("only if it is the resource's `crm_mon`",
-                         lambda d: d.has("PID reused", "PID file removed")
-                         and (d.is_of("stop") and d.ours == OK or "is missing" in d.reason))]),
+                         lambda d: d.has("PID reused") and d.is_of("stop") and d.ours == OK),
+              Difference("Every action also finds a `crm_mon` whose PID file was removed or overwritten",
+                         lambda d: d.has("PID reused", "PID file removed") and d.ours == OK
+                         and (d.is_of("stop") or len(d.our_state["daemons"]) == 1 and d.answers(OK, NOT_RUNNING)))]),
 ]

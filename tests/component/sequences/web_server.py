@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The native apache agent runs the server through systemd, and the script runs it directly."""
 
-from comparison import FAILED, NOT_RUNNING, OK
+from comparison import FAILED, NOT_CONFIGURED, NOT_RUNNING, OK
 from sequence import LIFE, Agent, Difference
 
 # Without a ServerRoot, the script finds only files that are included by their whole path.
@@ -40,7 +40,7 @@ APACHE = Agent(
     differences=[
         Difference("ignores a PID file that does not name a web server process",
                    lambda d: d.has("PID reused") and d.their_state["server"] in ([], d.our_state["server"]) and d.our_state["bystander"]
-                   and (d.answers(NOT_RUNNING, FAILED) or d.is_of("stop") and d.ours == OK
+                   and (d.answers(NOT_RUNNING, FAILED, NOT_CONFIGURED) or d.is_of("stop") and d.ours == OK
                         or d.is_of("start") and (d.ours == OK or d.theirs == OK and not d.their_state["server"]))),
         Difference("The state of the unit decides whether the server runs",
                    lambda d: d.has("PID file removed") and d.our_state["server"] and (d.ours == OK or d.theirs == NOT_RUNNING)),
