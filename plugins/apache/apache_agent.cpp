@@ -182,7 +182,8 @@ ActionResult ApacheAgent::monitor(const ActionContext& context) {
     const int present = main_process(context, target);
     // A page that was asked for while somebody restarted the server says nothing of it.
     if (page && present == server) {
-      return *page;
+      // With a broken installation, the script's monitor never returns a fatal error.
+      return target.complaint ? ActionResult::failed(page->reason) : *page;
     }
     server = present;
     page = check_pages(context, target.config_file, server);

@@ -73,9 +73,9 @@ OcfExitCode code_of_link_down(const ActionContext& context) {
              : OcfExitCode::not_running;
 }
 
-/// These two codes of prepare() mean that the route or the interface is missing.
+/// These results of prepare() mean that the route or the interface is missing.
 bool lacks_interface(const ActionResult& result) {
-  return result.code == OcfExitCode::err_generic || result.code == OcfExitCode::err_args;
+  return result.code == OcfExitCode::err_generic || result.kind == FailureKind::outage;
 }
 
 bool judges_configuration(const ActionContext& context) {
@@ -270,8 +270,10 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
     }
     if (!settings.nic.empty() && !around->nic) {
       // Other nodes may have the interface, so this must not ban the resource from all of them.
-      return ActionResult{OcfExitCode::err_args, "Invalid interface name [" + settings.nic +
-                                                     "]: this node has no such interface"};
+      return ActionResult{
+          OcfExitCode::err_args,
+          "Invalid interface name [" + settings.nic + "]: this node has no such interface",
+          FailureKind::outage};
     }
     // Only a new address needs a broadcast address, and only that needs the others' addresses.
     if (const Status found = find_sources(*target.netlink, *around); !found) {

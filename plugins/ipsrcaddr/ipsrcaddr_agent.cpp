@@ -242,6 +242,9 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     const auto found = std::find_if(addresses->begin(), addresses->end(),
                                     [&](const Address& one) { return one.ip == wanted; });
     if (found == addresses->end()) {
+      if (context.action() == "stop") {
+        remove_stale_source(context, target);
+      }
       return ActionResult::not_installed("We are not serving [" + wanted.text() +
                                          "], hence can not make it a preferred source address");
     }
@@ -257,6 +260,25 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     }
     target.link = found->link;
     return std::nullopt;
+  }
+
+  /// If an interface is removed with the address, the kernel leaves it in the routes of other
+  /// interfaces. A failure does not justify fencing, because the node no longer has the address.
+  static void remove_stale_source(const ActionContext& context, const Target& target) {
+    const auto routes = target.netlink->routes(Family::inet, target.settings.table);
+    if (!routes) {
+      context.log(agent::LogSeverity::warning, routes.error().context);
+      return;
+    }
+    for (const Route& route : *routes) {
+      if (route.source != target.settings.address) {
+        continue;
+      }
+      if (const Status set = target.netlink->set_source(route, std::nullopt, route.protocol);
+          !set) {
+        context.log(agent::LogSeverity::warning, set.error().context);
+      }
+    }
   }
 
   static std::optional<ActionResult> find_interface(const ActionContext& context, Target& target) {

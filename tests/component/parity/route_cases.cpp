@@ -298,5 +298,16 @@ TEST(IpsrcaddrOnTheKernel, IsStoppedAfterTheRouteToTheAddressHasChanged) {
   EXPECT_EQ(told[1]["state"].dump().find("10.1.0.50"), std::string::npos) << told.dump(1);
 }
 
+TEST(IpsrcaddrOnTheKernel, LeavesNoSourceAfterTheInterfaceOfTheAddressWasRemoved) {
+  const json told = tell_natively(
+      kIpsrcaddr, {"",
+                   of("10.1.0.50", {{"destination", "172.31.0.0/16"}}),
+                   {"!ip route add 10.1.0.0/25 dev eth0", "start", "!ip link del eth1", "stop"}});
+  ASSERT_EQ(told.size(), 2U);
+  EXPECT_EQ(told[0]["code"], 0);
+  EXPECT_EQ(told[1]["code"], 0);
+  EXPECT_EQ(told[1]["state"].dump().find("10.1.0.50"), std::string::npos) << told.dump(1);
+}
+
 }  // namespace
 }  // namespace mainstay::parity

@@ -128,7 +128,7 @@ IPADDR2 = Agent(
                    lambda d: d.is_of("probe") and d.ours in (OK, FAILED) and d.differs_only_in() and d.theirs != OK
                    and d.has("renamed", "added elsewhere", "added with another mask") and address_left(d.parameters, d.our_state, [])),
         Difference("The same address on another interface", lambda d: d.has("added elsewhere") and "label missing" in d.their_reason
-                   or d.has("added elsewhere") and d.answers(NOT_RUNNING, FAILED)),
+                   or d.has("added elsewhere") and d.answers(OK if d.is_of("stop") else NOT_RUNNING, FAILED)),
         Difference("the start returns exit code 2",
                    lambda d: "no such interface" in d.reason and d.theirs == NOT_CONFIGURED and d.differs_only_in()),
     ])

@@ -197,6 +197,15 @@ TEST_F(Ipaddr2, WithoutAnInterfaceEachActionHasItsOwnAnswer) {
   EXPECT_CODE(run("start", lost), err_generic);
 }
 
+TEST_F(Ipaddr2, ALabelThatIsTooLongIsNoOutage) {
+  int attempts = 0;
+  on_open_ = [&] { ++attempts; };
+  const auto result = run("start", {{"ip", "192.168.56.10"}, {"iflabel", "muchtoolong"}});
+  EXPECT_EQ(result.code, OcfExitCode::err_args);
+  EXPECT_EQ(result.kind, mainstay::agent::FailureKind::ordinary);
+  EXPECT_EQ(attempts, 1);
+}
+
 TEST_F(Ipaddr2, StartsWhenTheNetworkReturns) {
   const auto routes = std::exchange(kernel_.routes, {});
   int attempts = 0;
