@@ -137,8 +137,7 @@ class Requirements {
              (members_.contains(id) ? has_guest
                                     : world_.so_far.sets("stop") && world_.corosync.is_running(id));
     };
-    return world_.so_far.sets("--all") &&
-           std::ranges::any_of(world_.corosync.nodelist(), is_unseen);
+    return world_.has_started_again && std::ranges::any_of(world_.corosync.nodelist(), is_unseen);
   }
 
   /// As in Pacemaker, clone-min also applies to an ordering after the clone's stop, which then

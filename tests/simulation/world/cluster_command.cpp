@@ -67,6 +67,7 @@ class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
       node->overwrite_store("");
       // Removing a node leaves its unmanaged resources running, so the administrator reboots it.
       node->services.clear();
+      world_.update_guests();
       node->watchdog.disarm();
     }
     begin_step();

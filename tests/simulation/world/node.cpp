@@ -231,6 +231,10 @@ void Node::start_units() {
     world_.trace("{} starts mainstayd", name);
     disturb_for(kRestartSec);
     daemon_started_at = world_.loop.now();
+    if (!is_remote() && !world_.so_far.steps.empty() &&
+        std::ranges::all_of(world_.nodes, [](const Node& node) { return !node.daemon; })) {
+      world_.has_started_again = true;
+    }
     is_terminating_ = is_restarting_ = false;
     daemon = std::make_unique<Daemon>(world_, *this);
     daemon->start();

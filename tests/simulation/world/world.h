@@ -70,6 +70,7 @@ struct World {
   EventLoop loop;
   Random random;
   const Node* running_node = nullptr;  ///< Whose process has run last, for the log.
+  bool has_started_again = false;      ///< After a step, a daemon has started while no other ran.
   /// The configured nodes, and a spare one for `cluster node add`.
   std::deque<Node> nodes;
   std::map<NodeId, Node> remotes;  ///< Guest nodes, too.
