@@ -95,6 +95,7 @@ Options state_of(const Node& node) {
   const std::map<std::string, bool> flags = {
       {"up", node.is_up()},
       {"daemon", node.daemon != nullptr},
+      {"requests", node.daemon != nullptr && node.daemon->has_open_requests()},
       {"armed", node.watchdog.is_armed()},
       {"connected", info.connected},
       {"synced", info.synced},
