@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """tests/results.py and tests/fresh-seeds, with git and ctest in a small repository."""
+import os
 import pathlib
 import re
 import shutil
@@ -36,7 +37,8 @@ class Repository(unittest.TestCase):
         self.commit("code.cpp")
 
     def shell(self, command, code=0):
-        done = subprocess.run(command, shell=True, cwd=self.root, capture_output=True, text=True, check=False)
+        environment = {name: value for name, value in os.environ.items() if name != "MAINSTAY_SEED_MINUTES"}
+        done = subprocess.run(command, shell=True, cwd=self.root, env=environment, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout
 
