@@ -1,11 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(mainstay VERSION 0.5.0 LANGUAGES CXX DESCRIPTION "High-availability cluster resource manager")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # There are none, and the scan would disable unity builds.
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+
+include(CheckCXXSourceCompiles)
+check_cxx_source_compiles("#include <version>\nstatic_assert(_GLIBCXX_RELEASE >= 16);\nint main() {}" MAINSTAY_HAS_GCC_16)
+if(NOT MAINSTAY_HAS_GCC_16)
+  message(FATAL_ERROR "mainstay requires GCC 16 or later, and ${CMAKE_CXX_COMPILER} does not use its C++ library. "
+    "See packaging/README.md#toolchain. Then delete ${CMAKE_BINARY_DIR}, which records the compiler.")
+endif()
 
 option(MAINSTAY_COMPILE_TOGETHER "Compile several sources of a folder at once" ON)
 set(MAINSTAY_SOURCES_TOGETHER 30 CACHE STRING "How many: the more, the faster is all, and the slower is a change of one")
@@ -17,11 +25,12 @@ option(MAINSTAY_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanit
 include(GNUInstallDirs)
 include(CTest)
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
+include(MainstayRuntime)
 include(MainstayBuild)
 add_custom_target(product COMMENT "All that the packages hold")
 
 find_package(PkgConfig REQUIRED)
-find_package(Boost 1.74 REQUIRED)
+find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(Threads REQUIRED)

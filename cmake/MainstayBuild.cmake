@@ -8,8 +8,6 @@ set(MAINSTAY_AGENT_INSTALL_DIR ${CMAKE_INSTALL_LIBDIR}/mainstay/agents)
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Wold-style-cast
                     -Woverloaded-virtual)
-# g++ 12 sees overlapping copies in std::string's operator+ where there are none (GCC bug 105651).
-add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 # Some libraries ask for it; what is precompiled fits only what is compiled alike.
 add_compile_options(-pthread)
 # A program loads the libraries that it calls, not all that its folders were built with.
@@ -23,7 +21,7 @@ endif()
 # What is linked many times a day is linked fast, where there is such a linker.
 find_program(MAINSTAY_LLD ld.lld)
 if(MAINSTAY_LLD AND (MAINSTAY_DEMO OR NOT CMAKE_BUILD_TYPE STREQUAL "Release"))
-  add_link_options(-fuse-ld=lld)
+  set(CMAKE_LINKER_TYPE LLD)
 endif()
 if(MAINSTAY_DEMO)
   add_link_options(-s) # The symbols of unoptimized code would be half of the package.
@@ -36,7 +34,7 @@ if(MAINSTAY_SANITIZE)
   add_link_options(-fsanitize=address,undefined)
   # What the sanitizers know of every variable need not be relocated then: half of a program's start.
   add_link_options($<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-no-pie>)
-  # With them g++ 12 sees parts of <regex> used before they are set (GCC bug 105562).
+  # With them GCC sees parts of <regex> used before they are set (GCC bug 105562).
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 
@@ -60,8 +58,8 @@ endfunction()
 # What nearly every source reads of the standard library is compiled once for all folders; lint compiles each source without it.
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/headers.cpp CONTENT "// Nothing but the precompiled headers.\n")
 add_library(mainstay_headers OBJECT ${CMAKE_BINARY_DIR}/headers.cpp)
-target_precompile_headers(mainstay_headers PRIVATE <algorithm> <array> <chrono> <cstdint> <functional> <map> <memory> <optional>
-  <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
+target_precompile_headers(mainstay_headers PRIVATE <algorithm> <array> <chrono> <cstdint> <expected> <functional> <map> <memory>
+  <optional> <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
 # clang loads only the declarations that a source uses, so large headers cost the other sources nothing.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_precompile_headers(mainstay_headers PRIVATE <deque> <filesystem> <fstream> <sstream> <boost/asio/io_context.hpp>
@@ -120,13 +118,13 @@ function(mainstay_program name)
   mainstay_compile_together(${name})
   target_compile_options(${name} PRIVATE -fPIC) # as the folders' libraries, whose precompiled headers it shares
   target_precompile_headers(${name} REUSE_FROM mainstay_headers)
+  set_target_properties(${name} PROPERTIES INSTALL_RPATH "${MAINSTAY_PROGRAM_RPATH}")
   install(TARGETS ${name} RUNTIME DESTINATION ${arg_DESTINATION})
   add_dependencies(product ${name})
 endfunction()
 
 # mainstay_carries_libraries(<program>): the C++ libraries become part of the program, as far as they are installed as
 # archives. For what is started often, lives for milliseconds and loads no plugin: to load them takes longer than its work.
-include(CheckCXXSourceCompiles)
 set(CMAKE_REQUIRED_LINK_OPTIONS -static-libstdc++ -static-libgcc)
 check_cxx_source_compiles("#include <iostream>\nint main() { std::cout << 1; }" MAINSTAY_HAS_STATIC_LIBSTDCXX)
 unset(CMAKE_REQUIRED_LINK_OPTIONS)
@@ -137,6 +135,7 @@ function(mainstay_carries_libraries program)
   set_target_properties(${program} PROPERTIES MAINSTAY_CARRIES_LIBRARIES ON)
   if(MAINSTAY_HAS_STATIC_LIBSTDCXX)
     target_link_options(${program} PRIVATE -static-libstdc++ -static-libgcc)
+    set_target_properties(${program} PROPERTIES BUILD_RPATH "" INSTALL_RPATH "")
   endif()
 endfunction()
 

@@ -36,7 +36,7 @@ class EnvironmentReader {
 
  private:
   bool is_at(std::string_view characters) const {
-    return !rest_.empty() && characters.find(rest_.front()) != std::string_view::npos;
+    return !rest_.empty() && characters.contains(rest_.front());
   }
 
   /// Empty at the end of the text.

@@ -5,7 +5,7 @@ add_subdirectory(bench)
 if(CMAKE_BUILD_TYPE STREQUAL "Release" OR MAINSTAY_SANITIZE)
   add_compile_options(-O0 -fno-lto) # GCC 15 loses inline functions of unoptimized LTO objects
   if(MAINSTAY_LLD)
-    add_link_options(-fuse-ld=lld)
+    set(CMAKE_LINKER_TYPE LLD)
   endif()
 endif()
 

@@ -74,6 +74,7 @@ inline void enter_scope(const ActionContext& context, const std::string& job,
   const ProgramResult called = run_program(call, deadline.left());
   const auto has_moved = [&] {
     const auto groups = read_small_file("/proc/" + pid + "/cgroup");
+    // NOLINTNEXTLINE(readability-container-contains): plugins may be C++20
     return !groups || groups->find(unit) != std::string::npos;
   };
   if (!called || !wait_until(deadline.left(), has_moved)) {

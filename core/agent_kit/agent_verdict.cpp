@@ -178,7 +178,7 @@ std::string reason_without_secrets(const conformance::Step& step,
                                    const conformance::Answer& answer) {
   const bool quotes_secret = std::ranges::any_of(step.parameters, [&](const auto& parameter) {
     return holds_secret(parameter.first, parameter.second) &&
-           answer.reason.find(parameter.second) != std::string::npos;
+           answer.reason.contains(parameter.second);
   });
   return answer.reason.empty() || quotes_secret ? "exit code " + std::to_string(answer.exit_code)
                                                 : answer.reason;

@@ -52,7 +52,7 @@ void add_processes(Objects& objects, const std::string& variable) {
   std::error_code error;
   for (const fs::directory_entry& entry : fs::directory_iterator("/proc", error)) {
     const std::string environment = read_file(entry.path() / "environ", kMaxProcFile).value_or("");
-    if (environment.find(variable + '\0') == std::string::npos) {
+    if (!environment.contains(variable + '\0')) {
       continue;
     }
     const std::string name = last_line(read_file(entry.path() / "comm", kMaxProcFile).value_or(""));
@@ -132,8 +132,7 @@ Strings path_parameters(const conformance::Subject& subject) {
   for (const auto& [name, value] : subject.parameters) {
     std::error_code error;
     if (names.size() < kMaxPaths && value.starts_with('/') && !value.ends_with('/') &&
-        value.find(' ') == std::string::npos &&
-        fs::is_directory(fs::path(value).parent_path(), error)) {
+        !value.contains(' ') && fs::is_directory(fs::path(value).parent_path(), error)) {
       names.push_back(name);
     }
   }

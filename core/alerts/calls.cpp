@@ -112,7 +112,7 @@ struct Settings {
   void read(const pugi::xml_node& from) {
     for (const pugi::xml_node& pair : from.child("instance_attributes").children("nvpair")) {
       const std::string name = pair.attribute("name").value();
-      if (!name.empty() && name.find('=') == std::string::npos) {
+      if (!name.empty() && !name.contains('=')) {
         own[name] = pair.attribute("value").value();
       }
     }

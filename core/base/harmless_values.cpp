@@ -39,9 +39,8 @@ bool has_only(std::string_view text, std::string_view characters) {
 }
 
 bool is_suspect(std::string_view text) {
-  return std::ranges::any_of(kSuspectParts, [&](std::string_view part) {
-    return text.find(part) != std::string_view::npos;
-  });
+  return std::ranges::any_of(kSuspectParts,
+                             [&](std::string_view part) { return text.contains(part); });
 }
 
 bool names_public_value(std::string_view name) {
@@ -54,9 +53,8 @@ bool names_public_value(std::string_view name) {
 }
 
 bool is_quantity(std::string_view name, std::string_view value) {
-  return has_only(value, "0123456789") && std::ranges::any_of(kQuantityParts, [&](auto part) {
-           return name.find(part) != std::string_view::npos;
-         });
+  return has_only(value, "0123456789") &&
+         std::ranges::any_of(kQuantityParts, [&](auto part) { return name.contains(part); });
 }
 
 bool is_path(std::string_view value) {
@@ -72,7 +70,7 @@ bool is_plain_value(const std::string& value) {
                          has_only(std::string_view(value).substr(digits), "dghikmnst%");
   const bool is_address =
       (has_only(value, "0123456789./") && std::ranges::count(value, '.') == 3) ||
-      (has_only(value, "0123456789abcdef:/") && value.find("::") != std::string::npos);
+      (has_only(value, "0123456789abcdef:/") && value.contains("::"));
   return is_amount || is_address || is_path(value) || std::ranges::count(kWords, value) > 0;
 }
 
@@ -91,9 +89,8 @@ bool is_harmless(std::string_view name, std::string_view value) {
   const std::string lower_name = lower_case(std::string(name));
   const std::string lower_value = lower_case(std::string(value));
   if (names_public_value(lower_name)) {
-    const bool is_url = value.find("://") != std::string_view::npos;
-    return value.find(" -") == std::string_view::npos &&
-           !(is_url && value.find('?') != std::string_view::npos);
+    const bool is_url = value.contains("://");
+    return !value.contains(" -") && !(is_url && value.contains('?'));
   }
   return !is_suspect(lower_name) &&
          (is_plain_value(lower_value) || is_quantity(lower_name, value) ||

@@ -238,8 +238,7 @@ class JsonCodec {
 
   template <class Sequence>
   void sequence(Sequence& values) {
-    // NOLINTNEXTLINE(readability-redundant-typename): clang 14 requires it
-    using Value = typename Sequence::value_type;
+    using Value = Sequence::value_type;
     if (!is_reading()) {
       *out_ = Json::array();
       for (const Value& value : values) {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// Result<T>: the part of std::expected that we need, for compilers without it.
+// Result<T>: a std::expected that converts from an Error, and that checks every access.
 #pragma once
 
-#include <type_traits>
+#include <expected>
 #include <utility>
-#include <variant>
 
 #include "core/base/check.h"
 #include "core/base/error.h"
@@ -16,11 +15,11 @@ namespace mainstay {
 template <class T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : state_(std::in_place_index<0>, std::move(value)) {}
-  Result(Error error) : state_(std::in_place_index<1>, std::move(error)) {}
+  Result(T value) : state_(std::in_place, std::move(value)) {}
+  Result(Error error) : state_(std::unexpect, std::move(error)) {}
 
-  explicit operator bool() const noexcept { return state_.index() == 0; }
-  bool has_value() const noexcept { return state_.index() == 0; }
+  explicit operator bool() const noexcept { return state_.has_value(); }
+  bool has_value() const noexcept { return state_.has_value(); }
 
   T& operator*() & { return value(); }
   const T& operator*() const& { return value(); }
@@ -30,21 +29,21 @@ class [[nodiscard]] Result {
 
   T& value() & {
     MAINSTAY_CHECK(has_value());
-    return std::get<0>(state_);
+    return *state_;
   }
   const T& value() const& {
     MAINSTAY_CHECK(has_value());
-    return std::get<0>(state_);
+    return *state_;
   }
-  T value_or(T fallback) const { return has_value() ? std::get<0>(state_) : std::move(fallback); }
+  T value_or(T fallback) const { return state_.value_or(std::move(fallback)); }
 
   const Error& error() const {
     MAINSTAY_CHECK(!has_value());
-    return std::get<1>(state_);
+    return state_.error();
   }
 
  private:
-  std::variant<T, Error> state_;
+  std::expected<T, Error> state_;
 };
 
 /// The value of a call that has nothing to give back.

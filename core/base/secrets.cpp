@@ -41,7 +41,7 @@ bool holds_secret(std::string_view name, std::string_view value) {
   const std::string_view authority = authority_of(value);
   return names_secret(name) ||
          (equals != std::string_view::npos && names_secret(value.substr(0, equals))) ||
-         authority.substr(0, authority.rfind('@') + 1).find(':') != std::string_view::npos;
+         authority.substr(0, authority.rfind('@') + 1).contains(':');
 }
 
 std::string without_url_secrets(std::string_view recipient) {
@@ -56,7 +56,7 @@ std::string without_url_secrets(std::string_view recipient) {
 }
 
 bool is_secret_file_name(std::string_view name) {
-  return !name.empty() && name != "." && name != ".." && name.find('/') == std::string_view::npos;
+  return !name.empty() && name != "." && name != ".." && !name.contains('/');
 }
 
 void hide_secrets(std::span<char*> arguments) {

@@ -12,8 +12,6 @@ template <class... Cases>
 struct Overloaded : Cases... {
   using Cases::operator()...;
 };
-template <class... Cases>
-Overloaded(Cases...) -> Overloaded<Cases...>;
 
 template <class... Types, class Variant>
 bool holds_one_of(const Variant& variant) {

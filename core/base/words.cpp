@@ -58,7 +58,7 @@ Result<Options> parse_options(const Strings& tokens) {
     auto pair = split_option(token);
     if (!pair) {
       Error error = pair.error();
-      if (previous != nullptr && token.find('=') == std::string::npos) {
+      if (previous != nullptr && !token.contains('=')) {
         // The value is not repeated, because it may be a secret.
         const std::string name = previous->substr(0, previous->find('='));
         error.context +=

@@ -70,8 +70,7 @@ std::vector<Permission> permissions_of(const Document& document, const User& use
     const std::string_view tag = holder.name();
     const std::string name = holder.attribute(holder.attribute("name") ? "name" : "id").value();
     const bool is_his = (is_one_of(tag, {"acl_target", "acl_user"}) && name == user.name) ||
-                        (tag == "acl_group" && std::find(user.groups.begin(), user.groups.end(),
-                                                         name) != user.groups.end());
+                        (tag == "acl_group" && std::ranges::contains(user.groups, name));
     if (!is_his) {
       continue;
     }

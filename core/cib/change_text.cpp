@@ -39,9 +39,8 @@ const char* word_of(Edit::Kind kind) {
 /// Options of the cluster and of resources are no secrets; parameters of agents may be. `where`: a
 /// path or an element's name. All tools give the cluster's options the same id.
 bool shows_values(std::string_view where) {
-  return where.find("cluster_property_set") != std::string_view::npos ||
-         where.find("meta_attributes") != std::string_view::npos ||
-         where.find("[@id='cib-bootstrap-options") != std::string_view::npos;
+  return where.contains("cluster_property_set") || where.contains("meta_attributes") ||
+         where.contains("[@id='cib-bootstrap-options");
 }
 
 std::string text_of(const pugi::xml_node& pair, std::string_view where) {

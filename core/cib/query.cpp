@@ -269,7 +269,7 @@ Edit result_removal(const std::string& node, const std::string& resource,
                     const std::string& magic) {
   Edit edit = history_removal(node, resource);
   // A client may have written an entry whose magic no path can name.
-  edit.path += magic.empty() || magic.find('\'') != std::string::npos
+  edit.path += magic.empty() || magic.contains('\'')
                    ? formatted("/lrm_rsc_op[@id='{}_last_failure_0']", resource)
                    : formatted("/lrm_rsc_op[@transition-magic='{}']", magic);
   return edit;
@@ -283,7 +283,7 @@ Edit attribute_removal(const std::string& node, const std::string& name) {
 /// A search by ID uses an index. One by name reads the node's whole history.
 static Edit pair_removal(const std::string& node, const pugi::xml_node& pair) {
   const std::string_view id = pair.attribute("id").value();
-  if (id.empty() || id.find('\'') != std::string_view::npos) {
+  if (id.empty() || id.contains('\'')) {
     return attribute_removal(node, pair.attribute("name").value());
   }
   return {.kind = Edit::Kind::remove_all,

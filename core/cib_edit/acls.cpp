@@ -168,8 +168,7 @@ Result<CibChange> delete_acl_permission(const cib::Document& cib, const std::str
 void release_acl_permissions(CibChange& change, const cib::Document& cib, const Strings& ids) {
   for (const pugi::xml_node role : section(cib, "acls").children("acl_role")) {
     for (const pugi::xml_node permission : role.children("acl_permission")) {
-      if (std::find(ids.begin(), ids.end(), permission.attribute("reference").value()) !=
-          ids.end()) {
+      if (std::ranges::contains(ids, permission.attribute("reference").value())) {
         remove_element(change.edits, permission);
       }
     }

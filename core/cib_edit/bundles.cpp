@@ -85,7 +85,7 @@ struct Part {
 Result<std::vector<Part>> parts_of(const Strings& args) {
   std::vector<Part> parts;
   for (auto word = args.begin() + 1; word != args.end(); ++word) {
-    if (std::find(kParts.begin(), kParts.end(), *word) != kParts.end()) {
+    if (std::ranges::contains(kParts, *word)) {
       parts.push_back({*word, {}});
     } else if (parts.empty()) {
       return fail(Errc::invalid_input,
@@ -100,8 +100,7 @@ Result<std::vector<Part>> parts_of(const Strings& args) {
 
 pugi::xml_node runtime_of(const pugi::xml_node& bundle) {
   return bundle.find_child([](const pugi::xml_node& child) {
-    return std::find(kRuntimes.begin(), kRuntimes.end(), std::string_view(child.name())) !=
-           kRuntimes.end();
+    return std::ranges::contains(kRuntimes, std::string_view(child.name()));
   });
 }
 
@@ -144,7 +143,7 @@ class BundleWriter {
       return change_maps(part);
     }
     Strings args = part.args;
-    if (part.name == "container" && !args.empty() && args[0].find('=') == std::string::npos) {
+    if (part.name == "container" && !args.empty() && !args[0].contains('=')) {
       args.erase(args.begin());  // the type
     }
     const auto options = parse_options(args);
@@ -329,12 +328,11 @@ Result<CibChange> create_bundle(const cib::Document& cib, const Strings& args, b
   }
   std::string runtime = "docker";
   for (const Part& part : *parts) {
-    if (part.name == "container" && !part.args.empty() &&
-        part.args[0].find('=') == std::string::npos) {
+    if (part.name == "container" && !part.args.empty() && !part.args[0].contains('=')) {
       runtime = part.args[0];
     }
   }
-  if (std::find(kRuntimes.begin(), kRuntimes.end(), runtime) == kRuntimes.end()) {
+  if (!std::ranges::contains(kRuntimes, runtime)) {
     return fail(Errc::invalid_input,
                 formatted("'{}' is not a valid container type value, use {}", runtime,
                           quoted_list({kRuntimes.begin(), kRuntimes.end()})));

@@ -223,7 +223,7 @@ Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, 
   }
   std::string score = "INFINITY";  // by which the id is made
   Strings rest = pair->rest;
-  if (!rest.empty() && rest[0].find('=') == std::string::npos) {
+  if (!rest.empty() && !rest[0].contains('=')) {
     score = rest[0];
     rest.erase(rest.begin());
   }
@@ -283,9 +283,8 @@ Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, 
 }
 
 Result<CibChange> add_ticket(const cib::Document& cib, const Strings& args, bool force) {
-  const auto first_option = std::find_if(args.begin(), args.end(), [](const std::string& word) {
-    return word.find('=') != std::string::npos;
-  });
+  const auto first_option = std::find_if(
+      args.begin(), args.end(), [](const std::string& word) { return word.contains('='); });
   const auto named = std::distance(args.begin(), first_option);
   if (named < 2 || named > 3 || (named == 3 && !is_role(args[1]))) {
     return fail(Errc::invalid_input,

@@ -19,7 +19,7 @@ bool is_keyword(std::string_view word) {
 /// "monitor interval=10s timeout=5s start timeout=30s": a word without "=" begins an operation.
 Status read_operations(const Strings& words, std::vector<OperationArguments>& operations) {
   for (const std::string& word : words) {
-    if (word.find('=') == std::string::npos) {
+    if (!word.contains('=')) {
       operations.push_back({word, {}});
       continue;
     }
@@ -89,7 +89,7 @@ Status read_clone_meta(CreateArguments& arguments, const Strings& words) {
 Status read_clone(CreateArguments& arguments, Strings words, bool promotable) {
   arguments.clone = true;
   arguments.promotable = promotable;
-  if (!words.empty() && words[0].find('=') == std::string::npos) {
+  if (!words.empty() && !words[0].contains('=')) {
     arguments.clone_id = words[0];
     words.erase(words.begin());
   }

@@ -153,7 +153,7 @@ Strings unknown_operations(const agent::AgentInfo& metadata, const CreateArgumen
                            Strings& warnings) {
   Strings known;
   for (const agent::ActionInfo& action : metadata.actions) {
-    if (std::find(known.begin(), known.end(), action.name) == known.end()) {
+    if (!std::ranges::contains(known, action.name)) {
       known.push_back(action.name);
     }
   }
@@ -162,7 +162,7 @@ Strings unknown_operations(const agent::AgentInfo& metadata, const CreateArgumen
   }
   Strings errors;
   for (const OperationArguments& operation : arguments.operations) {
-    if (!known.empty() && std::find(known.begin(), known.end(), operation.name) == known.end()) {
+    if (!known.empty() && !std::ranges::contains(known, operation.name)) {
       const bool is_harmless = is_manual_action(operation.name) &&
                                cib::parse_duration(interval_of(operation)) == Duration{0};
       (is_harmless ? warnings : errors)
@@ -195,7 +195,7 @@ bool is_to_run(const CreateArguments& arguments) {
   const auto says = [](const Options& meta, const char* name,
                        std::initializer_list<std::string_view> values) {
     const auto found = meta.find(name);
-    return found != meta.end() && std::ranges::find(values, found->second) != values.end();
+    return found != meta.end() && std::ranges::contains(values, found->second);
   };
   return !arguments.disabled && !says(arguments.meta, "target-role", {"Stopped", "stopped"}) &&
          !says(arguments.clone_meta, "target-role", {"Stopped", "stopped"}) &&

@@ -223,7 +223,7 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& typ
   const std::string devices = device_list(Strings(args.begin() + 2, args.end()));
   std::istringstream each_device(devices);
   for (std::string device; std::getline(each_device, device, ',');) {
-    if (std::find(known.begin(), known.end(), device) == known.end() && !force) {
+    if (!std::ranges::contains(known, device) && !force) {
       return fail(Errc::not_found,
                   "Stonith resource '" + device + "' does not exist, use --force to override");
     }
@@ -288,7 +288,7 @@ void release_fencing_levels(CibChange& change, const cib::Document& cib, const S
     Strings left;
     std::istringstream list(all);
     for (std::string device; std::getline(list, device, ',');) {
-      if (std::find(devices.begin(), devices.end(), device) == devices.end()) {
+      if (!std::ranges::contains(devices, device)) {
         left.push_back(device);
       }
     }
@@ -329,7 +329,7 @@ Strings fencing_level_faults(const cib::Document& cib) {
   Strings faults;
   const Strings known = device_ids(cib);
   const auto add = [&](std::string fault) {
-    if (std::find(faults.begin(), faults.end(), fault) == faults.end()) {
+    if (!std::ranges::contains(faults, fault)) {
       faults.push_back(std::move(fault));
     }
   };
@@ -340,7 +340,7 @@ Strings fencing_level_faults(const cib::Document& cib) {
     }
     std::istringstream devices(each.attribute("devices").value());
     for (std::string device; std::getline(devices, device, ',');) {
-      if (std::find(known.begin(), known.end(), device) == known.end()) {
+      if (!std::ranges::contains(known, device)) {
         add("Stonith resource '" + device + "' does not exist");
       }
     }

@@ -26,7 +26,7 @@ Status remove_emptied(CibChange& change, const cib::Document& cib, const Strings
     const pugi::xml_node group = found.node();
     const auto members = group.children("primitive");
     if (group == target || !std::all_of(members.begin(), members.end(), [&](const auto& member) {
-          return std::find(moved.begin(), moved.end(), id_of(member)) != moved.end();
+          return std::ranges::contains(moved, id_of(member));
         })) {
       continue;
     }
@@ -56,7 +56,7 @@ Result<std::string> place_among(const pugi::xml_node& existing, const std::strin
   const std::string& beside = before.empty() ? after : before;
   if (!beside.empty()) {
     neighbour = existing.find_child_by_attribute("primitive", "id", beside.c_str());
-    if (!neighbour || std::find(ids.begin(), ids.end(), beside) != ids.end()) {
+    if (!neighbour || std::ranges::contains(ids, beside)) {
       return fail(Errc::not_found, "there is no resource '" + beside + "' in the group '" + group +
                                        "' that can be used with --before or --after");
     }
@@ -65,7 +65,7 @@ Result<std::string> place_among(const pugi::xml_node& existing, const std::strin
   if (!after.empty()) {
     do {
       neighbour = neighbour.next_sibling("primitive");
-    } while (neighbour && std::find(ids.begin(), ids.end(), id_of(neighbour)) != ids.end());
+    } while (neighbour && std::ranges::contains(ids, id_of(neighbour)));
     in_front_of = neighbour ? id_of(neighbour) : "";
   }
   return in_front_of;

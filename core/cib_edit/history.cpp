@@ -66,7 +66,7 @@ bool is_failure_record(const pugi::xml_node& op) {
 
 /// Attribute values come from results of the cluster: never a quote, but not trusted with one.
 bool quotable(std::string_view value) {
-  return value.find('\'') == std::string_view::npos;
+  return !value.contains('\'');
 }
 
 void remove_all(cib::Change& change, const std::string& path) {
@@ -131,7 +131,7 @@ class NodeCleaner {
         const std::string name = pair.attribute("name").value();
         const std::string resource = resource_of_attribute(name);
         if (!resource.empty() && (everything || wanted.contains(without_instance(resource))) &&
-            std::ranges::find(kept, without_instance(resource)) == kept.end() &&
+            !std::ranges::contains(kept, without_instance(resource)) &&
             which_.are_of(name.substr(name.find('#') + 1)) &&
             quotable(pair.attribute("id").value())) {
           remove_all(change_, path_ + "//nvpair[@id='" + pair.attribute("id").value() + "']");
@@ -209,7 +209,7 @@ void report_cleanup(CibChange& change, const std::string& uname, const Names& wa
                                         offline_active_remedy(uname)));
   }
   for (const std::string& id : wanted) {
-    if (std::ranges::find(kept, id) == kept.end()) {
+    if (!std::ranges::contains(kept, id)) {
       change.messages.push_back(formatted("Cleaned up {} on {}", id, uname));
     }
   }

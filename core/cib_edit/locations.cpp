@@ -43,8 +43,7 @@ void replace_location(CibChange& change, const cib::Document& cib, const Subject
                       const Options& options) {
   // A repetition in one command counts once.
   std::erase_if(change.edits, [&](const cib::Edit& edit) {
-    return edit.kind == cib::Edit::Kind::create &&
-           edit.xml.find(formatted(" id=\"{}\"", id)) != std::string::npos;
+    return edit.kind == cib::Edit::Kind::create && edit.xml.contains(formatted(" id=\"{}\"", id));
   });
   bool free = !find_by_id(cib, id);
   const std::string role = options.contains("role") ? role_word(options.at("role")) : "";
@@ -90,8 +89,7 @@ RuleOptions split_rule(const Strings& args, std::initializer_list<std::string_vi
   auto word = args.begin();
   for (; word != args.end(); ++word) {
     const std::size_t equals = word->find('=');
-    if (equals == std::string::npos ||
-        std::find(known.begin(), known.end(), word->substr(0, equals)) == known.end()) {
+    if (equals == std::string::npos || !std::ranges::contains(known, word->substr(0, equals))) {
       break;
     }
     split.options[word->substr(0, equals)] = word->substr(equals + 1);
@@ -185,7 +183,7 @@ Result<CibChange> add_location(const cib::Document& cib, const Strings& args, bo
 }
 
 Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& args, bool force) {
-  const bool has_bare_score = args.size() > 3 && args[3].find('=') == std::string::npos;
+  const bool has_bare_score = args.size() > 3 && !args[3].contains('=');
   if (args.size() < 3) {
     return fail(Errc::invalid_input,
                 "invalid location constraint. Usage: constraint location add ID RESOURCE NODE "

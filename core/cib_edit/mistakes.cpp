@@ -56,7 +56,7 @@ Strings quoted_choices(std::string_view description) {
   std::string_view sentence =
       description.substr(0, std::min(description.find(". "), description.find(".\n")));
   Strings choices;
-  if (sentence.find("\" or \"") != std::string_view::npos) {
+  if (sentence.contains("\" or \"")) {
     for (take_until(sentence, '"'); !sentence.empty(); take_until(sentence, '"')) {
       choices.emplace_back(take_until(sentence, '"'));
     }
@@ -167,8 +167,7 @@ Strings misplaced_clone_options(const pugi::xml_node& resource, const Options& m
 std::string overridable_errors(const Strings& errors) {
   Strings lines;
   for (const std::string& error : errors) {
-    lines.push_back(
-        error.find(kSuggestion) == std::string::npos ? error + ", use --force to override" : error);
+    lines.push_back(error.contains(kSuggestion) ? error : error + ", use --force to override");
   }
   return join(lines, "\nError: ");
 }

@@ -36,9 +36,8 @@ Strings new_sentences(const cib::Document& cib, const cib::Change& change, Finde
   Strings fresh = found_in(changed, find);
   if (!fresh.empty()) {
     const Strings known = found_in(cib, find);
-    std::erase_if(fresh, [&](const std::string& sentence) {
-      return std::find(known.begin(), known.end(), sentence) != known.end();
-    });
+    std::erase_if(
+        fresh, [&](const std::string& sentence) { return std::ranges::contains(known, sentence); });
   }
   return fresh;
 }

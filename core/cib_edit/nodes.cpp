@@ -145,8 +145,8 @@ Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings&
   if (const Status free = check_new_node(cib, args[0]); !free) {
     return free.error();
   }
-  const bool has_address = args.size() > 1 && args[1].find('=') == std::string::npos &&
-                           !cib::is_one_of(args[1], {"op", "meta"});
+  const bool has_address =
+      args.size() > 1 && !args[1].contains('=') && !cib::is_one_of(args[1], {"op", "meta"});
   Strings resource = {args[0], "ocf:pacemaker:remote",
                       "server=" + (has_address ? args[1] : default_address)};
   resource.insert(resource.end(), args.begin() + (has_address ? 2 : 1), args.end());

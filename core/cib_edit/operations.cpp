@@ -27,7 +27,7 @@ Status check_operation(CibChange& change, const OperationArguments& operation, b
                          "notify", "migrate_to", "migrate_from", "reload",  "reload-agent"};
   const bool is_known = std::ranges::count(known, operation.name) > 0;
   Strings errors = operation_errors(operation);
-  if (!force && operation.name.find('=') != std::string::npos) {
+  if (!force && operation.name.contains('=')) {
     errors.push_back(formatted("the name of the operation is missing. Did you mean 'monitor {}'?",
                                operation.name));
   } else if (!force && !is_known && !is_manual_action(operation.name) &&
@@ -179,7 +179,7 @@ Status update_operations(CibChange& change, const cib::Document& cib,
       fresh.options.try_emplace("id", wanted == id_of(target) ? wanted : free_id(cib, wanted));
     }
     pugi::xml_node next = target.next_sibling("op");
-    while (next && std::find(kept.begin(), kept.end(), next) == kept.end()) {
+    while (next && !std::ranges::contains(kept, next)) {
       next = next.next_sibling("op");  // replaced, too
     }
     create_operation(change, cib, primitive, fresh, next);

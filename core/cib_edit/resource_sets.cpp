@@ -27,7 +27,7 @@ Result<Set> read_set(const cib::Document& cib, const Strings& args, bool force) 
   Set set;
   Strings options;
   for (const std::string& word : args) {
-    (word.find('=') == std::string::npos ? set.resources : options).push_back(word);
+    (word.contains('=') ? options : set.resources).push_back(word);
   }
   if (set.resources.empty()) {
     return fail(Errc::invalid_input,
@@ -66,7 +66,7 @@ Status check_set_options(std::string_view tag, const Options& options) {
                             : tag == "rsc_colocation" ? "'id', 'influence', 'score'"
                                                       : "'id', 'loss-policy', 'ticket'";
   for (const auto& [name, value] : options) {
-    if (known.find("'" + name + "'") == std::string::npos) {
+    if (!known.contains("'" + name + "'")) {
       return unknown_option(name, known);
     }
     if ((name == "kind" && !fits(ValueKind::order_kind, value)) ||
@@ -175,7 +175,7 @@ Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, c
 void release_constraints(CibChange& change, const cib::Document& cib, const Strings& resources,
                          const std::function<bool(const pugi::xml_node&)>& is_meant) {
   const auto goes = [&](const pugi::xml_node& reference) {
-    return std::find(resources.begin(), resources.end(), id_of(reference)) != resources.end();
+    return std::ranges::contains(resources, id_of(reference));
   };
   for (const pugi::xml_node constraint : constraints_on(cib, resources)) {
     if (is_meant && !is_meant(constraint)) {

@@ -46,7 +46,7 @@ Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, co
     const pugi::xml_node resource = find_resource(cib, id);
     if (!resource) {
       missing.push_back("bundle/clone/group/resource/tag '" + id + "' does not exist");
-    } else if (std::find(found.begin(), found.end(), resource) == found.end()) {
+    } else if (!std::ranges::contains(found, resource)) {
       found.push_back(resource);
     }
   };
@@ -215,7 +215,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids)
       }
     }
     for (const pugi::xml_node target : targets) {
-      if (std::find(done.begin(), done.end(), target) == done.end()) {
+      if (!std::ranges::contains(done, target)) {
         done.push_back(target);
         set_first_meta(change, fresh, target, {{"target-role", ""}, {kPauseMark, ""}});
       }
@@ -290,7 +290,7 @@ Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids,
     const auto members = with_members(resource);
     targets.insert(targets.end(), members.begin(), members.end());
     for (const pugi::xml_node target : targets) {
-      if (std::find(done.begin(), done.end(), target) == done.end()) {
+      if (!std::ranges::contains(done, target)) {
         done.push_back(target);
         set_first_meta(change, fresh, target, {{"is-managed", ""}});
       }

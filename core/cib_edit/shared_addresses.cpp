@@ -59,7 +59,7 @@ Strings shared_addresses(const model::ClusterState& state) {
   for (const model::Resource& resource : state.resources) {
     for (const std::string& address : addresses_of(resource, state.nodes.size())) {
       Strings& known = holders[address];
-      if (std::find(known.begin(), known.end(), resource.base) == known.end()) {
+      if (!std::ranges::contains(known, resource.base)) {
         known.push_back(resource.base);
       }
     }

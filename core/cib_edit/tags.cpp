@@ -23,7 +23,7 @@ Status check_members(const cib::Document& cib, const Strings& ids) {
     if (!find_resource(cib, id)) {
       return fail(Errc::not_found, "bundle/clone/group/resource '" + id + "' does not exist");
     }
-    if (std::find(seen.begin(), seen.end(), id) != seen.end()) {
+    if (std::ranges::contains(seen, id)) {
       return fail(Errc::invalid_input, "Ids to add must be unique, duplicate ids: '" + id + "'");
     }
     seen.push_back(id);
@@ -123,7 +123,7 @@ Result<CibChange> update_tag(const cib::Document& cib, const Strings& args,
     }
   }
   const bool any_there = std::erase_if(members, [&](const std::string& id) {
-                           return std::find(added.begin(), added.end(), id) != added.end();
+                           return std::ranges::contains(added, id);
                          }) > 0;
   if (any_there && beside.empty()) {  // with a place beside another they move
     return fail(Errc::already_exists, "Cannot add reference id already in the tag '" + args[0] +

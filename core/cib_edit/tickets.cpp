@@ -10,7 +10,7 @@ namespace mainstay::cib_edit {
 namespace {
 
 Result<std::string> path_of_ticket(const std::string& ticket) {
-  return ticket.empty() || ticket.find('\'') != std::string::npos
+  return ticket.empty() || ticket.contains('\'')
              ? fail(Errc::invalid_input, "'" + ticket + "' is not a valid ticket name")
              : Result<std::string>("/cib/status/tickets/ticket_state[@id='" + ticket + "']");
 }

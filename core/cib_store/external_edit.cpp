@@ -30,7 +30,7 @@ cib::Version without_updates(cib::Version version) {
 Result<cib::Document> edit_in(Files& files, const std::string& directory, const std::string& text,
                               const std::optional<Loaded>& last) {
   const bool is_released = last && is_absent(files, directory + "/" + kSignature);
-  if (text.find(kDigestStart) != std::string::npos && !is_released) {
+  if (text.contains(kDigestStart) && !is_released) {
     return fail(Errc::corrupt, formatted("its digest does not match, and {} exists", kSignature));
   }
   Result<cib::Document> edit = cib::Document::parse(text, kNewest);

@@ -43,7 +43,7 @@ Result<cib::Document> readable_part(cib::Document cib, const cib::User& user) {
     return cib;
   }
   std::string text = cib::readable_text(cib, user);
-  if (text.find("</cib>") == std::string::npos) {
+  if (!text.contains("</cib>")) {
     return fail(Errc::permission_denied,
                 "cannot read the CIB: the ACLs give " + user.name +
                     " no permission. Assign a role with 'mainstay acl role assign'");

@@ -153,7 +153,7 @@ Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
 }
 
 Result<model::AgentName> AgentDescriptions::complete(const std::string& name) const {
-  if (name.find(':') != std::string::npos) {
+  if (name.contains(':')) {
     return model::AgentName::parse(name);
   }
   if (ocf::script_exists({}, "heartbeat", name)) {  // Listing all agents is slow.

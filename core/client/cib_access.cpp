@@ -386,7 +386,7 @@ Status CibAccess::set_transient_attributes(const cib::Document& before,
       }
     }
     for (const cib_edit::NameAndValue& each : wanted) {
-      if (std::find(old.begin(), old.end(), each) == old.end()) {
+      if (!std::ranges::contains(old, each)) {
         updates.push_back({.name = each.first, .value = each.second});
       }
     }

@@ -16,7 +16,7 @@ Strings names_of(const Command& command) {
 
 bool is_called(const Command& command, const std::string& word) {
   const Strings names = names_of(command);
-  return std::find(names.begin(), names.end(), word) != names.end();
+  return std::ranges::contains(names, word);
 }
 
 const Command& choose_verb(const Command& command, Strings& args) {

@@ -57,8 +57,8 @@ Strings missing_names(const Error& error, const Strings& args) {
   for (const std::string& argument : args) {
     const std::string word = argument.substr(0, argument.find('='));  // as in NODE=SCORE
     // The errors that imitate pcs name the object in one of these two ways.
-    const bool is_named = error.context.find("'" + word + "'") != std::string::npos ||
-                          error.context.ends_with(": " + word);
+    const bool is_named =
+        error.context.contains("'" + word + "'") || error.context.ends_with(": " + word);
     if (is_named && error.code == Errc::not_found) {
       missing.push_back(word);
     }
@@ -72,7 +72,7 @@ std::string name_suggestion(const Strings& missing, const cib::Document& cib,
   Strings known = nodes;
   add_resource_ids(known, cib_edit::section(cib, "resources"));
   for (const std::string& word : missing) {
-    if (word.find(',') != std::string::npos) {
+    if (word.contains(',')) {
       return "Separate the names with blanks instead of commas";
     }
     if (const std::size_t colon = word.find(':');

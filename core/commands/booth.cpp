@@ -67,7 +67,7 @@ std::string key_file_of(const std::string& conf) {
 bool booth_has_key_option() {
   constexpr std::size_t kMaxProgram = 16UL * 1024 * 1024;
   const auto program = read_file("/usr/sbin/boothd", kMaxProgram);
-  return program && program->find(kBoothKeyOption) != std::string::npos;
+  return program && program->contains(kBoothKeyOption);
 }
 
 void warn_of_booth_key(const Booth& booth) {

@@ -113,7 +113,7 @@ Strings running_first(Strings nodes) {
     }
   }
   std::stable_partition(nodes.begin(), nodes.end(), [&stopped](const std::string& node) {
-    return std::ranges::find(stopped, node) == stopped.end();
+    return !std::ranges::contains(stopped, node);
   });
   return nodes;
 }

@@ -96,7 +96,7 @@ std::string command_hint(const Strings& group, const std::string& word) {
   if (hint != kHints.end()) {
     return formatted("To {}, run: mainstay {}", hint->purpose, hint->command);
   }
-  if (path == "property" && word.find('=') != std::string::npos) {
+  if (path == "property" && word.contains('=')) {
     return "To set a property, run: mainstay property set NAME=VALUE";
   }
   return "";

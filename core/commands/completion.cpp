@@ -79,9 +79,7 @@ void add_options_of(cib::OptionOwner owner, const std::string& typed, Strings& f
 void add_arguments_of(const Command& command, const Snapshot& at, const std::string& typed,
                       Strings& found) {
   const std::string_view may_follow = command.args;
-  const auto mentions = [&](const char* word) {
-    return may_follow.find(word) != std::string_view::npos;
-  };
+  const auto mentions = [&](const char* word) { return may_follow.contains(word); };
   if (mentions("ID") || mentions("RESOURCE") || mentions("GROUP")) {
     add_resources(cib_edit::section(at.cib, "resources"), found);
   }
@@ -143,7 +141,7 @@ bool add_agent_completions(const Command& command, const Snapshot& at, const Age
                            bool is_fencing, Strings args, const std::string& typed,
                            Strings& found) {
   // Parameters end at the first keyword, such as "op" or "meta".
-  std::erase_if(args, [](const std::string& word) { return word.find('=') != std::string::npos; });
+  std::erase_if(args, [](const std::string& word) { return word.contains('='); });
   const auto position = agent_position(command);
   if (position == args.size()) {
     add_agents(agents.names(), is_fencing, typed, found);

@@ -158,7 +158,7 @@ int auth(const Invocation& invocation) {
   // Only a login on every node entitles the user to make the nodes trust each other.
   const Strings nodes = hosts_of_cluster();
   if (code == kDone && std::ranges::all_of(nodes, [&requests](const std::string& node) {
-        return std::ranges::find(requests, node, &HostRequest::host) != requests.end();
+        return std::ranges::contains(requests, node, &HostRequest::host);
       })) {
     share_known_hosts(nodes);
   }
@@ -225,7 +225,7 @@ int deauth(const Invocation& invocation) {
     std::ranges::transform(*known, std::back_inserter(hosts), &api::KnownHost::name);
   }
   for (const std::string& member : hosts_of_cluster()) {
-    if (!is_this_host(member) && std::ranges::find(hosts, member) != hosts.end()) {
+    if (!is_this_host(member) && std::ranges::contains(hosts, member)) {
       warn_of_corosync_key(member);
     }
   }

@@ -89,7 +89,7 @@ Strings setup_in_current_syntax(const Strings& typed) {
       const std::string value = is_whole ? word->substr(name.size() + 1) : *++word;
       sections[section].push_back(
           section == "transport" ? value : formatted("{}={}", name.substr(2), value));
-    } else if (word->find(',') != std::string::npos && !is_whole) {
+    } else if (word->contains(',') && !is_whole) {
       today.push_back(word->substr(0, word->find(',')));
       for (std::string_view addresses = *word; !addresses.empty();) {
         today.push_back("addr=" + std::string(take_until(addresses, ',')));
@@ -204,7 +204,7 @@ void move_clone_options(Strings& words) {
   Strings moved;
   bool is_meta = false;
   for (std::string& word : words) {
-    is_meta = word.find('=') == std::string::npos ? word == "meta" : is_meta;
+    is_meta = word.contains('=') ? is_meta : word == "meta";
     const bool moves = is_meta && cib_edit::is_only_for_clones(std::string(name_of_option(word)));
     (moves ? moved : kept).push_back(std::move(word));
   }

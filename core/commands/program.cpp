@@ -124,7 +124,7 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
 Rest command_in(const Strings& arguments) {
   Rest rest = arguments;
   while (rest.size() > 1 && rest.front().starts_with('-')) {
-    const bool is_whole = rest.front().find('=') != std::string::npos || rest.front() == "--plan";
+    const bool is_whole = rest.front().contains('=') || rest.front() == "--plan";
     rest = rest.subspan(is_whole ? 1 : 2);
   }
   return rest;
@@ -223,9 +223,7 @@ std::string suggested_name(const Choice& choice) {
 /// Whether the error is about the arguments, and names no remedy.
 bool calls_for_syntax(const Choice& choice, int exit_code) {
   const Error& error = last_printed_error();
-  const auto mentions = [&](const std::string& text) {
-    return error.context.find(text) != std::string::npos;
-  };
+  const auto mentions = [&](const std::string& text) { return error.context.contains(text); };
   const bool is_about_input = error.code == Errc::invalid_input || error.code == Errc::not_found ||
                               error.code == Errc::already_exists;
   const bool quotes_argument =
@@ -239,7 +237,7 @@ bool calls_for_syntax(const Choice& choice, int exit_code) {
 
 /// The advice has lines of its own, so that the error keeps the wording of pcs.
 void advise(const Choice& choice, int exit_code) {
-  const bool has_remedy = last_printed_error().context.find("run: ") != std::string::npos;
+  const bool has_remedy = last_printed_error().context.contains("run: ");
   const std::string name = exit_code == kFailed && !has_remedy ? suggested_name(choice) : "";
   if (!name.empty()) {
     print_notice(name);

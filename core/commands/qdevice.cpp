@@ -66,7 +66,7 @@ int destroy_server(const Invocation& invocation) {
     return no_model();
   }
   const auto clusters = run_captured({"corosync-qnetd-tool", "-l"});
-  if (!invocation.force && clusters && clusters->output.find("Cluster \"") != std::string::npos) {
+  if (!invocation.force && clusters && clusters->output.contains("Cluster \"")) {
     return print_error(
         fail(Errc::conflict,
              "cannot destroy the quorum device: clusters are using it (see 'mainstay qdevice "

@@ -89,7 +89,7 @@ int create_resource(const Invocation& invocation) {
   arguments->no_default_ops = invocation.has("no-default-ops");
   arguments->force = invocation.force;
   auto name = invocation.agents().complete(arguments->agent);
-  if (!name && arguments->id.find(':') != std::string::npos) {
+  if (!name && arguments->id.contains(':')) {
     name = fail(Errc::not_found,
                 formatted("Unable to find agent '{0}'. Write the ID before the agent: {0} {1}",
                           arguments->agent, arguments->id));
@@ -144,7 +144,7 @@ int update_resource(const Invocation& invocation) {
   if (args.empty()) {
     return print_usage_error("'resource update' requires a resource ID and at least one change");
   }
-  if (args.front().find('=') != std::string::npos) {
+  if (args.front().contains('=')) {
     return print_usage_error("'resource update' requires the resource ID before the changes");
   }
   if (args.size() == 1) {
@@ -227,7 +227,7 @@ int promotable(const Invocation& invocation) {
 /// The older word, behind which a clone's id stood first: "master ms_db db master-max=1".
 int master(const Invocation& invocation) {
   Strings args = invocation.args;
-  if (args.size() > 1 && args[1].find('=') == std::string::npos) {
+  if (args.size() > 1 && !args[1].contains('=')) {
     std::swap(args[0], args[1]);
   }
   return make_clone(invocation, args, true);

@@ -201,7 +201,7 @@ Result<std::map<std::string, std::string>> places_to_go(const Invocation& invoca
   }
   auto places = forecast::better_places(snapshot->cib, *state);
   std::erase_if(places, [&](const auto& place) {
-    return !wanted.empty() && std::find(wanted.begin(), wanted.end(), place.first) == wanted.end();
+    return !wanted.empty() && !std::ranges::contains(wanted, place.first);
   });
   return places;
 }
@@ -254,7 +254,7 @@ struct Pause {
                         : formatted("mainstay resource clear {} {}", id, node);
   }
   bool is_among(const Strings& active) const {
-    return node.empty() ? !active.empty() : std::ranges::find(active, node) != active.end();
+    return node.empty() ? !active.empty() : std::ranges::contains(active, node);
   }
 };
 

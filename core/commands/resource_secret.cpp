@@ -31,7 +31,7 @@ int keep_secret(const Invocation& invocation) {
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  if (!cib_edit::find_resource(snapshot->cib, id) || name.find('/') != std::string::npos) {
+  if (!cib_edit::find_resource(snapshot->cib, id) || name.contains('/')) {
     return print_error(fail(Errc::not_found, "cannot store the secret: there is no resource '" +
                                                  id + "' with a parameter '" + name + "'"));
   }

@@ -28,7 +28,7 @@ std::string levels_below(const cib::Document& cib) {
 Result<CommandResult> show_devices(const Snapshot& at, const CommandArgs& request) {
   const Strings known = cib_edit::device_ids(at.cib);
   for (const std::string& id : request.args) {
-    if (std::find(known.begin(), known.end(), id) == known.end()) {
+    if (!std::ranges::contains(known, id)) {
       return fail(Errc::not_found, "Stonith resource '" + id + "' does not exist");
     }
   }

@@ -18,7 +18,7 @@ constexpr std::string_view kClass = "stonith:";
 
 int create_device(const Invocation& invocation) {
   Invocation device = invocation;
-  if (device.args.size() > 1 && device.args[1].find(':') == std::string::npos) {
+  if (device.args.size() > 1 && !device.args[1].contains(':')) {
     device.args[1].insert(0, kClass);
   }
   device.options["no-default-ops"] = "true";  // but its monitor
@@ -33,7 +33,7 @@ int change_devices(const Invocation& invocation, const Strings& ids, const char*
   }
   const Strings known = cib_edit::device_ids(snapshot->cib);
   for (const std::string& id : ids) {
-    if (std::find(known.begin(), known.end(), id) == known.end()) {
+    if (!std::ranges::contains(known, id)) {
       return print_error(fail(Errc::not_found, "Stonith resource '" + id + "' does not exist"));
     }
   }
@@ -57,7 +57,7 @@ int list_fence_agents(const Invocation& invocation) {
   }
   const std::string wanted = invocation.args.empty() ? "" : invocation.args[0];
   for (const std::string& name : *names) {
-    if (name.starts_with(kClass) && name.find(wanted) != std::string::npos) {
+    if (name.starts_with(kClass) && name.contains(wanted)) {
       print(name.substr(kClass.size()) + "\n");
     }
   }

@@ -32,9 +32,8 @@ using ChildrenByStep = std::map<std::string, const Element*>;
 std::optional<ChildrenByStep> addressable_children(const Element& parent) {
   ChildrenByStep children;
   for (const Element& child : parent.children) {
-    if (child.kind != nullptr &&
-        (child.has("id-ref") || child.id().find('\'') != std::string::npos ||
-         !children.emplace(path_step(child), &child).second)) {
+    if (child.kind != nullptr && (child.has("id-ref") || child.id().contains('\'') ||
+                                  !children.emplace(path_step(child), &child).second)) {
       return std::nullopt;
     }
   }

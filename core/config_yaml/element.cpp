@@ -90,7 +90,7 @@ std::string implied_value(const Element& element, std::string_view name) {
 }  // namespace
 
 bool Element::has(std::string_view name) const {
-  return std::ranges::find(attributes, name, &Attributes::value_type::first) != attributes.end();
+  return std::ranges::contains(attributes, name, &Attributes::value_type::first);
 }
 
 const std::string& Element::get(std::string_view name) const {
@@ -237,7 +237,7 @@ bool is_secret(const Element& element, std::string_view attribute) {
   const std::string& value = element.get(attribute);
   return element.has_external_secret || value == kHiddenSecret || value == kCibSecretValue ||
          (!value.empty() && holds_secret(element.get("name"), value)) ||
-         (element.is("recipient") && value.find("://") != std::string::npos);
+         (element.is("recipient") && value.contains("://"));
 }
 
 std::vector<std::string> remote_node_names(const Element& root) {

@@ -221,7 +221,7 @@ Value only_document(std::string text) {
   if (text.size() > kMaxFileBytes) {
     throw Rejection(0, formatted("the file is larger than {} MiB", kMaxFileBytes >> 20U));
   }
-  if (text.find('\n') == std::string::npos) {
+  if (!text.contains('\n')) {
     std::ranges::replace(text, '\r', '\n');
   }
   check_lines(text);

@@ -235,9 +235,7 @@ Status add_link(ConfSection& conf, const Strings& args) {
     return link.error();
   }
   const std::vector<int> used = links_of(conf);
-  const auto is_used = [&](int number) {
-    return std::find(used.begin(), used.end(), number) != used.end();
-  };
+  const auto is_used = [&](int number) { return std::ranges::contains(used, number); };
   int number = 0;
   if (const auto given = link->options.extract("linknumber")) {
     const auto read = link_number(given.mapped());

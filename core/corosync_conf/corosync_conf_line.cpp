@@ -71,7 +71,7 @@ Result<ConfLine> read_conf_line(std::string_view line) {
   }
   return fail(
       Errc::invalid_input,
-      line.find('}') != std::string_view::npos
+      line.contains('}')
           ? formatted(
                 "invalid line '{}': the '}}' that closes a section must be on a separate line",
                 line)

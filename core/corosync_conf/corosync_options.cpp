@@ -53,7 +53,7 @@ bool encrypts_without_hash(const ConfSection& totem) {
 
 Status check_option(const std::string& name, const std::string& value, const std::string& what,
                     std::span<const std::string_view> known) {
-  if (std::find(known.begin(), known.end(), name) == known.end()) {
+  if (!std::ranges::contains(known, name)) {
     return fail(Errc::invalid_input,
                 formatted("invalid {} option '{}', allowed options are: {}", what, name,
                           quoted_list({known.begin(), known.end()})));
@@ -84,7 +84,7 @@ std::vector<KeywordArgs> by_keyword(const Strings& args,
                                     std::initializer_list<std::string_view> keywords) {
   std::vector<KeywordArgs> parts(1);
   for (const std::string& word : args) {
-    if (std::find(keywords.begin(), keywords.end(), word) != keywords.end()) {
+    if (std::ranges::contains(keywords, word)) {
       parts.push_back({word, {}});
     } else {
       parts.back().args.push_back(word);

@@ -119,7 +119,7 @@ int list_agents_of(Run& run, const ResourceRequest& request) {
 std::string known_type(const std::string& type) {
   constexpr std::array<std::string_view, 6> kKnown = {"boolean", "integer", "percentage",
                                                       "select",  "string",  "time"};
-  if (std::find(kKnown.begin(), kKnown.end(), type) != kKnown.end()) {
+  if (std::ranges::contains(kKnown, type)) {
     return type;
   }
   return type == "second" ? "time" : "string";

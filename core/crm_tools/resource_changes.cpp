@@ -67,7 +67,7 @@ CommandArgs placement(const ResourceRequest& request) {
 }
 
 int ban(Run& run, const ResourceRequest& request) {
-  if (request.resource.find(':') != std::string::npos) {
+  if (request.resource.contains(':')) {
     return run.print_error(
         kInvalidParameter,
         "cannot move the clone instance '" + request.resource + "'. Specify the clone instead");
@@ -77,7 +77,7 @@ int ban(Run& run, const ResourceRequest& request) {
 
 /// To a node, or away from where it is.
 int move(Run& run, const ResourceRequest& request) {
-  if (request.node.empty() || request.resource.find(':') != std::string::npos) {
+  if (request.node.empty() || request.resource.contains(':')) {
     return ban(run, request);
   }
   const auto known = run.state();

@@ -50,7 +50,7 @@ class Walk {
     for (const model::ColocationConstraint& each : state_.colocations) {
       const int own = as_primary ? each.primary : each.dependent;
       const int other = as_primary ? each.dependent : each.primary;
-      if (own != resource || std::find(seen_.begin(), seen_.end(), other) != seen_.end()) {
+      if (own != resource || std::ranges::contains(seen_, other)) {
         continue;
       }
       seen_.push_back(other);
@@ -73,7 +73,7 @@ template <typename Visit>
 void each_location(const model::ClusterState& state, int resource, Visit visit) {
   for (const model::LocationConstraint& each : state.locations) {
     for (const auto& [node, score] : each.nodes) {
-      if (each.resource == resource && each.id.find(' ') == std::string::npos) {
+      if (each.resource == resource && !each.id.contains(' ')) {
         visit(each, state.nodes[static_cast<std::size_t>(node)].name, report::score_text(score));
       }
     }
@@ -185,7 +185,7 @@ std::vector<Whereabouts> whereabouts(const model::ClusterState& state,
     for (const int node : resource.running_on) {
       const Whereabouts place{state.nodes[static_cast<std::size_t>(node)].name,
                               resource.role == model::Role::promoted};
-      if (std::find(found.begin(), found.end(), place) == found.end()) {
+      if (!std::ranges::contains(found, place)) {
         found.push_back(place);
       }
     }

@@ -33,10 +33,10 @@ class ConfigChecker {
       section_ = strip(line, "[]") == "default" ? "" : excerpt(line);
       return {};
     }
-    const bool has_value = line.find('=') != std::string_view::npos;
+    const bool has_value = line.contains('=');
     const std::string name(strip(strip(take_until(line, '=')), "\"'"));
     const std::string_view value = strip(line.substr(0, line.find('#')));
-    if (std::ranges::find(known_, name) == known_.end()) {
+    if (!std::ranges::contains(known_, name)) {
       return unknown_name(name, has_value);
     }
     if (!section_.empty()) {

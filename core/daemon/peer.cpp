@@ -35,7 +35,7 @@ std::vector<std::string> identity_command(uid_t uid) {
 Result<cib::User> user_of(uid_t uid, const Result<std::string>& identity) {
   std::vector<std::string> names;
   std::string_view rest = identity ? std::string_view(*identity) : std::string_view();
-  while (rest.find('\0') != std::string_view::npos) {
+  while (rest.contains('\0')) {
     names.emplace_back(take_until(rest, '\0'));
   }
   if (names.size() < 2 || rest != kEndOfIdentity) {

@@ -284,7 +284,7 @@ class Choice {
     std::vector<std::string> why;
     for (const Device& it : config_.devices) {
       const auto names_it = [&](const Level& level) {
-        return std::find(level.devices.begin(), level.devices.end(), it.id) != level.devices.end();
+        return std::ranges::contains(level.devices, it.id);
       };
       const bool in_topology = std::any_of(config_.levels.begin(), config_.levels.end(), names_it);
       if (in_topology && !is_for_target(it)) {
@@ -320,8 +320,7 @@ Next next_power_on(const Fencing& reboot, const FencingConfig& config) {
 /// A host with two power supplies runs on while one outlet is off.
 bool proves_target_off(const Device& device, const FencingConfig& config) {
   const auto shares_level = [&](const Level& level) {
-    return level.devices.size() > 1 &&
-           std::find(level.devices.begin(), level.devices.end(), device.id) != level.devices.end();
+    return level.devices.size() > 1 && std::ranges::contains(level.devices, device.id);
   };
   return device.kind == DeviceKind::agent && !device.unfences &&
          std::none_of(config.levels.begin(), config.levels.end(), shares_level);

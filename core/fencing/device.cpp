@@ -47,7 +47,7 @@ std::optional<std::string> mapped(const std::string& map, std::string_view targe
       is_escaped = true;
     } else if (!is_plain && (c == ':' || c == '=') && !name) {
       name = std::exchange(word, {});
-    } else if (is_plain || std::string_view("; \t\n").find(c) == std::string_view::npos) {
+    } else if (is_plain || !std::string_view("; \t\n").contains(c)) {
       word += c;
     } else {
       found = name && is_same_node(*name, target) ? word : found;

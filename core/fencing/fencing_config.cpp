@@ -72,8 +72,7 @@ std::vector<std::string> places_of(const ClusterState& state, int resource,
       continue;
     }
     const auto& running = device.running_on;
-    const bool works =
-        !device.failed && std::find(running.begin(), running.end(), node) != running.end();
+    const bool works = !device.failed && std::ranges::contains(running, node);
     (works ? proven : others).push_back(place.name);
   }
   proven.insert(proven.end(), others.begin(), others.end());

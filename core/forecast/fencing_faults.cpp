@@ -87,7 +87,7 @@ Strings untried_devices(const model::ClusterState& state) {
   for (const model::Resource& resource : state.resources) {
     if (resource.agent.standard == "stonith" && resource.variant == model::Variant::primitive &&
         !resource.removed && !has_worked(state, resource) &&
-        std::find(untried.begin(), untried.end(), resource.base) == untried.end()) {
+        !std::ranges::contains(untried, resource.base)) {
       untried.push_back(resource.base);
     }
   }

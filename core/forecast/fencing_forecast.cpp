@@ -22,8 +22,7 @@ std::string last_device_failure(const model::ClusterState& state, const fencing:
       continue;
     }
     const model::Resource& device = state.resources[static_cast<std::size_t>(failed.resource)];
-    const bool has_recovered =
-        !device.failed && std::ranges::find(device.running_on, node) != device.running_on.end();
+    const bool has_recovered = !device.failed && std::ranges::contains(device.running_on, node);
     if (device.base == attempt.device && !has_recovered) {
       return formatted("its last {} failed{}", failed.task,
                        failed.exit_reason.empty() ? "" : " (" + failed.exit_reason + ")");

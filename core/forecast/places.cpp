@@ -35,7 +35,7 @@ bool is_held(const cib::Document& cib, const model::ClusterState& state, const s
 }
 
 bool is_met(const cib_edit::Expectation& expected, const Strings& nodes, bool is_whole) {
-  const bool is_there = std::ranges::find(nodes, expected.node) != nodes.end();
+  const bool is_there = std::ranges::contains(nodes, expected.node);
   switch (expected.kind) {
     case cib_edit::Expectation::Kind::runs:
       return is_whole;

@@ -27,8 +27,8 @@ Result<Strings> others_disturbed(const cib::Document& cib, const cib::Change& ch
     const std::string id = decision.subject.substr(0, decision.subject.find(':'));
     const bool is_moved = decision.verb == Verb::move || decision.verb == Verb::migrate;
     if (decision.verb != Verb::start && decision.verb != Verb::promote &&
-        (also_moved || !is_moved) && std::find(meant.begin(), meant.end(), id) == meant.end() &&
-        std::find(others.begin(), others.end(), id) == others.end()) {
+        (also_moved || !is_moved) && !std::ranges::contains(meant, id) &&
+        !std::ranges::contains(others, id)) {
       others.push_back(id);
     }
   }

@@ -114,8 +114,7 @@ std::vector<Event> reported_once(std::vector<Event> events) {
 
 bool is_wanted_event(const Event& event, const history::Query& query) {
   const auto mentions = [&](const std::string& word) {
-    return event.text.find(word) != std::string::npos ||
-           std::ranges::count(event.hosts, word) > 0 ||
+    return event.text.contains(word) || std::ranges::count(event.hosts, word) > 0 ||
            (event.fact != nullptr && event.fact->top == word);
   };
   return mentions(query.resource) && mentions(query.node) &&
@@ -198,7 +197,7 @@ std::string journal_moment(const std::string& output, LocalTime now) {
   std::istringstream text(output);
   Strings words(std::istream_iterator<std::string>(text), {});
   std::erase(words, "at");
-  if (words.size() == 2 && words[0].find(':') != std::string::npos) {  // "22:00 yesterday"
+  if (words.size() == 2 && words[0].contains(':')) {  // "22:00 yesterday"
     std::swap(words[0], words[1]);
   }
   if (words.size() != 2 || (words[0] != "yesterday" && words[0] != "today")) {

@@ -60,7 +60,7 @@ void set_nodes(ServiceTimeline& service, const Strings& nodes, WallTime at) {
     service.runs[node];
   }
   for (auto& [node, runs] : service.runs) {
-    set_open(runs, std::ranges::find(nodes, node) != nodes.end(), at);
+    set_open(runs, std::ranges::contains(nodes, node), at);
   }
 }
 

@@ -180,7 +180,7 @@ void append_piece(const Piece& piece, std::vector<Fact>& all) {
 std::vector<Fact> splice(const report::JournalLines& journals, const Strings& live, WallTime now) {
   std::vector<Recording> recordings;
   for (const auto& [host, lines] : journals) {
-    if (add_recordings(host, lines, recordings) && std::ranges::find(live, host) != live.end()) {
+    if (add_recordings(host, lines, recordings) && std::ranges::contains(live, host)) {
       Recording& last = recordings.back();
       last.is_live = now < last.facts.back().at + kHeartbeatInterval + report::kMaxClockSkew;
     }

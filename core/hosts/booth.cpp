@@ -19,7 +19,7 @@ namespace {
 bool consists_of(std::string_view text, std::string_view beside_letters_and_digits) {
   return !text.empty() && std::ranges::all_of(text, [&](char each) {
     return std::isalnum(static_cast<unsigned char>(each)) != 0 ||
-           beside_letters_and_digits.find(each) != std::string_view::npos;
+           beside_letters_and_digits.contains(each);
   });
 }
 
@@ -66,7 +66,7 @@ Status check_ticket_option(const std::string& name, const std::string& value, bo
                                 "expire",        "mode",        "renewal-freq",
                                 "retries",       "timeout",     "weights"};
   if (is_of_all_tickets(name) || !consists_of(name, "-_") ||
-      (!force && std::ranges::find(known, name) == known.end())) {
+      (!force && !std::ranges::contains(known, name))) {
     return fail(Errc::invalid_input, "invalid booth ticket option '" + name +
                                          "', allowed options are: " + quoted_list(known));
   }
@@ -161,7 +161,7 @@ Result<std::string> with_booth_ticket(const std::string& conf, const Strings& ar
     return fail(Errc::invalid_input, "booth ticket name '" + ticket +
                                          "' is not valid, use up to 63 letters, digits or dashes");
   }
-  if (const Strings known = booth_tickets(conf); std::ranges::find(known, ticket) != known.end()) {
+  if (const Strings known = booth_tickets(conf); std::ranges::contains(known, ticket)) {
     return fail(Errc::already_exists, "booth ticket name '" + ticket + "' already exists");
   }
   const auto options = parse_options({args.begin() + 1, args.end()});

@@ -280,8 +280,7 @@ bool is_new_to_gates(const HostAction& action) {
            file->label == kClusterSecretLabel;
   }
   const auto* const order = std::get_if<NodeCommand>(&action);
-  return order != nullptr &&
-         (order->verb.find("-sbd") != std::string::npos || order->verb.starts_with("qdevice-"));
+  return order != nullptr && (order->verb.contains("-sbd") || order->verb.starts_with("qdevice-"));
 }
 
 /// Keeps the gate's error unless ssh succeeds.
@@ -300,7 +299,7 @@ void excuse_older_release(RemoteOutcome& outcome, const HostAction& action) {
   const auto* const file = std::get_if<HostFile>(&action);
   // Only the refusal of an unknown file names its label.
   if (file != nullptr && file->label == kClusterSecretLabel && outcome.error &&
-      outcome.error->context.find(file->label) != std::string::npos) {
+      outcome.error->context.contains(file->label)) {
     print_warning(outcome.host +
                   " runs an older release and did not store the secret for remote nodes. After its "
                   "upgrade, run: mainstay cluster authkey remote");

@@ -125,7 +125,7 @@ int forget_gates(const Strings& hosts, const Strings& cluster) {
     return print_error(known.error());
   }
   const auto is_gone = [&hosts](const api::KnownHost& each) {
-    return std::ranges::find(hosts, each.name) != hosts.end();
+    return std::ranges::contains(hosts, each.name);
   };
   if (std::erase_if(*known, is_gone) == 0) {
     return kDone;

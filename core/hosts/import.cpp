@@ -74,9 +74,8 @@ HostStep start_daemons(const Strings& hosts) {
 bool has_started_daemons(const Strings& hosts) {
   const auto managers = do_everywhere(hosts, NodeCommand{"show-managers"});
   const auto runs = [&](const char* name) {
-    return std::ranges::any_of(managers, [&](const RemoteOutcome& outcome) {
-      return outcome.output.find(name) != std::string::npos;
-    });
+    return std::ranges::any_of(
+        managers, [&](const RemoteOutcome& outcome) { return outcome.output.contains(name); });
   };
   return runs("mainstayd") && !runs("pacemaker");
 }

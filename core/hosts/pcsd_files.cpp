@@ -37,8 +37,7 @@ Status mirror_known_hosts(const api::KnownHosts& hosts, const std::string& path)
   std::error_code ignored;
   if (std::filesystem::exists(path, ignored)) {
     const auto old = read_file(path, kMaxPcsdFile);
-    if (!old || *old == text ||
-        old->find('"' + std::string(kMirrorKey) + "\":") == std::string::npos) {
+    if (!old || *old == text || !old->contains('"' + std::string(kMirrorKey) + "\":")) {
       return Done{};
     }
   }

@@ -19,8 +19,7 @@ constexpr std::array<std::string_view, 4> kOptions = {"SBD_DELAY_START", "SBD_ST
 /// systemd and sh read the file, each in its way.
 bool is_plain(std::string_view value) {
   return !value.empty() && std::ranges::all_of(value, [](unsigned char c) {
-    return std::isalnum(c) != 0 ||
-           std::string_view("/._:,+=@-").find(static_cast<char>(c)) != std::string_view::npos;
+    return std::isalnum(c) != 0 || std::string_view("/._:,+=@-").contains(static_cast<char>(c));
   });
 }
 
@@ -57,11 +56,11 @@ Result<SbdWishes> read_wishes(const Strings& hosts, const Strings& args) {
     if (name == "device" || name == "watchdog") {
       const std::size_t at = value.rfind('@');
       const std::string host = at == std::string::npos ? "" : value.substr(at + 1);
-      if (!host.empty() && std::ranges::find(hosts, host) == hosts.end()) {
+      if (!host.empty() && !std::ranges::contains(hosts, host)) {
         return fail(Errc::not_found, formatted("node '{}' is not a member of this cluster", host));
       }
       (name == "device" ? devices : watchdogs)[host].push_back(value.substr(0, at));
-    } else if (std::ranges::find(kOptions, name) != kOptions.end()) {
+    } else if (std::ranges::contains(kOptions, name)) {
       common[name] = value;
     } else {
       return fail(
@@ -146,7 +145,7 @@ Result<Procedure> join_sbd(const std::string& host, const std::string& settings,
   };
   const bool lacks_devices = lacks("device=");
   for (const auto& [name, value] : sbd_settings_in(settings)) {
-    if (std::ranges::find(kOptions, name) != kOptions.end() && !value.empty()) {
+    if (std::ranges::contains(kOptions, name) && !value.empty()) {
       args.push_back(formatted("{}={}", name, value));
     }
     for (std::string_view rest = value; name == "SBD_DEVICE" && lacks_devices && !rest.empty();) {

@@ -22,7 +22,7 @@ Error no_response() {
 }  // namespace
 
 std::string host_header(const std::string& host, const std::string& port) {
-  const bool is_ipv6 = host.find(':') != std::string::npos;
+  const bool is_ipv6 = host.contains(':');
   return (is_ipv6 ? "[" + host + "]" : host) + (port.empty() ? "" : ":" + port);
 }
 

@@ -69,9 +69,8 @@ std::string abbreviated(std::string text, std::size_t limit) {
 
 bool is_document(std::string_view argument) {
   return argument.size() > kMaxArgument ||
-         argument.find_first_of("\n\r<{") != std::string_view::npos ||
-         argument.find(": ") != std::string_view::npos ||
-         argument.find(":\t") != std::string_view::npos;
+         argument.find_first_of("\n\r<{") != std::string_view::npos || argument.contains(": ") ||
+         argument.contains(":\t");
 }
 
 std::string audited_command(const Strings& argv) {

@@ -23,7 +23,7 @@ bool looks_like_address(const std::string& name) {
       break;
     }
   }
-  return (dots == 3 && number) || name.find(':') != std::string::npos;
+  return (dots == 3 && number) || name.contains(':');
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ std::vector<MemberVotes> members_of(const std::string& text) {
   std::istringstream lines(table == std::string::npos ? "" : text.substr(table));
   std::string line;
   std::getline(lines, line);
-  const bool has_flags = line.find("Qdevice") != std::string::npos;
+  const bool has_flags = line.contains("Qdevice");
   while (std::getline(lines, line)) {
     std::istringstream words(line);
     std::vector<std::string> row;
@@ -78,10 +78,10 @@ std::vector<Link> links_of(const std::string& text, const std::set<std::string>&
     } else if ((first == "addr" || first == "id") && second == "=") {
       links.back().address = third;
     } else if (first == "nodeid:") {
-      second.resize(second.find(':') == std::string::npos ? second.size() : second.find(':'));
+      second.resize(second.contains(':') ? second.find(':') : second.size());
       links.back().faulty |= third == "disconnected" && there.contains(second);
     } else if (first.starts_with("status")) {
-      links.back().faulty |= line.find("FAULTY") != std::string::npos;
+      links.back().faulty |= line.contains("FAULTY");
     }
   }
   return links;

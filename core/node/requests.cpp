@@ -112,7 +112,7 @@ void remove_hidden_details(model::PrivateAttributes& attributes, const std::stri
   for (auto& [node, of_node] : attributes) {
     for (const auto& [resource, details] : model::details_on(attributes, node)) {
       const std::string id = resource.substr(0, resource.find(':'));
-      if (readable_cib.find("id=\"" + id + "\"") == std::string::npos) {
+      if (!readable_cib.contains("id=\"" + id + "\"")) {
         of_node.erase(model::to_attribute({model::AgentReport::Kind::details, resource, {}}).name);
       }
     }

@@ -45,7 +45,7 @@ Strings units_of(const model::AgentName& agent) {
 std::string requirement_key(const model::Resource& resource, int node) {
   std::string key = resource.agent.text();
   for (const auto& [name, value] : resource.parameters.on(node)) {
-    if (value.starts_with('/') || name.find("bin") != std::string::npos) {
+    if (value.starts_with('/') || name.contains("bin")) {
       key += formatted("\n{}={}", name, value);
     }
   }
@@ -316,14 +316,13 @@ Findings check_configuration(const forecast::Situation& cluster) {
   }
   for (const std::string& line : report::verify_cib(cluster.cib, "cib", cluster.now).lines) {
     const std::size_t text = line.find(": ");
-    const bool is_error = line.find("\terror: ") != std::string::npos;
+    const bool is_error = line.contains("\terror: ");
     // check_fencing_setup() has reported the lines about fencing.
     if (line.starts_with("(hazard)")) {
       findings.push_back(hazard_finding(line.substr(text + 2)));
     } else if (!line.starts_with("(fencing)") &&
                !(is_error && line.starts_with("(unpack_resources)"))) {
-      const Severity otherwise =
-          line.find("\tnotice: ") != std::string::npos ? Severity::notice : Severity::warning;
+      const Severity otherwise = line.contains("\tnotice: ") ? Severity::notice : Severity::warning;
       findings.push_back({Check::configuration, is_error ? Severity::error : otherwise, "",
                           line.substr(text + 2),
                           "Correct the configuration, then run: mainstay verify"});

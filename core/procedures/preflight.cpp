@@ -115,8 +115,7 @@ Result<CheckScope> scope_of(const Strings& words) {
     const bool is_address = word.starts_with("addr=") && word.size() > 5 && !scope.nodes.empty();
     if (is_address && given[scope.nodes.back()].size() < kMaxCorosyncLinks) {
       given[scope.nodes.back()].push_back(word.substr(word.find('=') + 1));
-    } else if (word.empty() || word.find('=') != std::string::npos ||
-               std::ranges::count(scope.nodes, word) > 0 ||
+    } else if (word.empty() || word.contains('=') || std::ranges::count(scope.nodes, word) > 0 ||
                scope.nodes.size() == corosync_conf::kMaxConfNodes) {
       return usage_error(
           "'check' requires at most 128 distinct node names, each followed by at "

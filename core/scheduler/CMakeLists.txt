@@ -24,5 +24,3 @@ mainstay_library(scheduler
     read/name_index.cpp read/rule_matcher.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib PkgConfig::pugixml)
 mainstay_inline_freely(mainstay_scheduler)
-# g++ 12 sees moves of boost::container::small_vector that read too far where there are none.
-target_compile_options(mainstay_scheduler PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)

@@ -27,7 +27,7 @@ UsedAttributes::UsedAttributes(const cib::Document& document)
     for (const pugi::xml_attribute each : element.attributes()) {
       // This covers attribute, score-attribute and node-attribute.
       if (std::string_view(each.name()).ends_with("attribute")) {
-        has_pattern_ |= named_.emplace(each.value()).first->find('%') != std::string::npos;
+        has_pattern_ |= named_.emplace(each.value()).first->contains('%');
       }
     }
     return false;

@@ -39,8 +39,12 @@ Summary:        High-availability cluster resource manager
 License:        Apache-2.0
 Source0:        %{name}-%{version}.tar.gz
 
+# Enterprise Linux has older packages of these two. The build takes them from PATH, and CMake checks their versions.
+%if %{defined fedora}
+BuildRequires:  cmake >= 4.4, gcc-c++ >= 16
+%endif
 %if %{defined fedora} || %{defined rhel}
-BuildRequires:  cmake >= 3.25, gcc-c++ >= 11, ninja-build, systemd-rpm-macros
+BuildRequires:  cmake, gcc-c++, ninja-build, systemd-rpm-macros
 BuildRequires:  boost-devel >= 1.74, cli11-devel, fmt-devel, json-devel, pugixml-devel, sdbus-cpp-devel, yaml-cpp-devel
 BuildRequires:  bzip2-devel, corosynclib-devel, libcap-ng-devel, libmount-devel, libnl3-devel, nettle-devel, OpenIPMI-devel, openssl-devel >= 3, pam-devel, systemd-devel
 BuildRequires:  libpq-devel, libvirt-devel, mariadb-connector-c-devel
@@ -49,8 +53,12 @@ BuildRequires:  gtest-devel, gmock-devel, google-benchmark-devel, python3
 %endif
 %endif
 
-# Only an alert agent is written in it.
-%global __requires_exclude ^/usr/bin/python3$
+# The package contains a private C++ runtime if the distribution's is too old. %%define looks for it only after the installation.
+%global runtime %{_usr}/lib/mainstay/runtime
+%global __provides_exclude_from ^%{runtime}/
+%define private_libraries %(for file in %{buildroot}%{runtime}/*; do [ ! -e "$file" ] || printf '|^%%s' "${file##*/}"; done | sed 's/+/[+]/g')
+# Only an alert agent is written in Python.
+%define __requires_exclude ^/usr/bin/python3$%{private_libraries}
 %{?systemd_requires}
 Requires:       bzip2, dbus, diffutils, iproute, openssh-clients, systemd, tar
 # The suggestion makes dnf prefer corosync.
@@ -315,6 +323,8 @@ fi
 %dir %{_usr}/lib/ocf
 %dir %{_usr}/lib/ocf/resource.d
 %{_usr}/lib/ocf/resource.d/mainstay
+%dir %{_usr}/lib/mainstay
+%{runtime}
 %dir %{_libdir}/mainstay
 %{_libdir}/mainstay/agents
 %exclude %{_libdir}/mainstay/agents/pgsql.so
@@ -434,6 +444,7 @@ fi
 * Fri Jan 01 2027 mainstay maintainers <maintainers@mainstay.invalid> - 0.5.0-1
 - Native agent ocf:mainstay:postgresql, and the property self-healing. Recovers from outages of links and devices without a cleanup.
 - The fast profile sets corosync's ping timers. Run `cluster profile fast` again.
+- Building requires GCC 16 and CMake 4.4. Plugins still require only C++20.
 - Supports rolling upgrades from 0.1.0, 0.2.0, 0.3.0 and 0.4.0.
 * Tue Dec 29 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.4.0-1
 - Safety fixes in the runtime and in native agents. Supports rolling upgrades from 0.1.0, 0.2.0 and 0.3.0.

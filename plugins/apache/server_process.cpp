@@ -73,7 +73,7 @@ std::vector<std::string> listeners_in(std::istream& table, const std::set<std::s
     for (int skipped = 0; skipped <= 5; ++skipped) {
       columns >> inode;
     }
-    if (sockets.contains(inode) && local.find(':') != std::string::npos) {
+    if (sockets.contains(inode) && local.contains(':')) {
       found.push_back(address_of(local));
     }
   }

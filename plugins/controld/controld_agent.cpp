@@ -227,7 +227,7 @@ class ControldAgent final : public agent::ResourceAgent {
       return without_daemon();
     }
     const std::string status = run(context, {"dlm_tool", "status", "-v"}).value_or("");
-    return status.find("stateful_merge_wait=1") == std::string::npos
+    return !status.contains("stateful_merge_wait=1")
                ? ActionResult::ok()
                : ActionResult::failed(
                      "two cluster partitions with active DLM lockspaces have merged. Fence the "

@@ -119,7 +119,7 @@ bool is_observable(const ActionContext& context) {
   const std::string_view mode = context.parameter("rep_mode");
   const std::string_view host = host_of(context);
   return (mode == "none" || mode == "slave") && !context.is_true("check_wal_receiver") &&
-         (host.empty() || (host.starts_with('/') && host.find(',') == std::string_view::npos));
+         (host.empty() || (host.starts_with('/') && !host.contains(',')));
 }
 
 class PgsqlAgent final : public agent::PartialAgent {

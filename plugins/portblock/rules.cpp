@@ -30,7 +30,7 @@ bool is_port_list(std::string_view list) {
   int count = 0;
   while (!list.empty()) {
     std::string_view item = take_until(list, ',');
-    const bool is_range = item.find(':') != std::string_view::npos;
+    const bool is_range = item.contains(':');
     const auto first = number_up_to(take_until(item, ':'), kLastPort);
     if (!first || (is_range && number_up_to(item, kLastPort).value_or(0) <= *first)) {
       return false;
@@ -53,7 +53,7 @@ bool is_ascending_without_ranges(std::string_view list) {
 
 /// iptables lists a host without /32, and a network without its host bits.
 bool is_listed_address(std::string_view text) {
-  const bool is_network = text.find('/') != std::string_view::npos;
+  const bool is_network = text.contains('/');
   in_addr address{};
   if (::inet_pton(AF_INET, std::string(take_until(text, '/')).c_str(), &address) != 1) {
     return false;

@@ -124,7 +124,7 @@ std::string access_text(const AccessFile& file) {
   std::string text = formatted("{}: the cluster maintains these lines\n", kBlockBegin);
   for (const auto& [role, address] : file.admitted) {
     text += formatted("host replication,postgres {} {}/{} scram-sha-256\n", role, address,
-                      address.find(':') == std::string::npos ? 32 : 128);
+                      address.contains(':') ? 128 : 32);
   }
   return formatted("{}{}\n{}", text, kBlockEnd, file.rest);
 }

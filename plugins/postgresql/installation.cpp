@@ -30,7 +30,7 @@ std::map<std::string, std::string> assignments_in(std::string_view text) {
   std::map<std::string, std::string> values;
   while (!text.empty()) {
     std::string_view line = without_blanks(take_until(text, '\n'));
-    if (line.starts_with('#') || line.find('=') == std::string_view::npos) {
+    if (line.starts_with('#') || !line.contains('=')) {
       continue;
     }
     const std::string name(without_blanks(take_until(line, '=')));

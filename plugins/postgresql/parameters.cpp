@@ -47,7 +47,7 @@ struct Network {
 
   static std::optional<Network> parse(std::string_view text) {
     const std::string address(take_until(text, '/'));
-    Network network{.family = address.find(':') == std::string::npos ? AF_INET : AF_INET6,
+    Network network{.family = address.contains(':') ? AF_INET6 : AF_INET,
                     .length = parse_number<unsigned>(text).value_or(0)};
     const bool is_valid = ::inet_pton(network.family, address.c_str(), network.bytes.data()) == 1 &&
                           network.length > 0 &&

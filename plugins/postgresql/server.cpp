@@ -44,7 +44,7 @@ std::string listen_addresses(const std::string& configured, const std::string& a
   }
   std::string words = configured;
   std::ranges::replace(words, ',', ' ');
-  const char* const any = address.find(':') == std::string::npos ? "0.0.0.0" : "::";
+  const char* const any = address.contains(':') ? "::" : "0.0.0.0";
   const bool has_it = std::ranges::any_of(split_at_spaces(words), [&](const std::string& word) {
     return word == "*" || word == any || word == address;
   });
@@ -248,8 +248,7 @@ void Server::request_promotion() const {
 
 bool Server::has_argument(const std::string& text) const {
   const auto postmaster = find();
-  return postmaster &&
-         process_file(postmaster->pid, "cmdline").find('\0' + text) != std::string::npos;
+  return postmaster && process_file(postmaster->pid, "cmdline").contains('\0' + text);
 }
 
 bool Server::is_pinned() const {
@@ -261,7 +260,7 @@ bool Server::has_raised_limits() const {
 }
 
 bool Server::has_settings(const Settings& settings) const {
-  return files_.read(kAutoConf).value_or("").find(with_settings("", settings)) != std::string::npos;
+  return files_.read(kAutoConf).value_or("").contains(with_settings("", settings));
 }
 
 bool Server::is_ready() const {
@@ -277,7 +276,7 @@ std::string Server::idle_replay() const {
     const std::string title = process_file(process.pid, "cmdline");
     if (const std::size_t at = title.find(": startup ");
         at != std::string::npos && title.size() > at + 34) {
-      const bool is_sleeping = process_file(process.pid, "stat").find(") S ") != std::string::npos;
+      const bool is_sleeping = process_file(process.pid, "stat").contains(") S ");
       const std::string activity =
           title.substr(0, title.find_last_not_of(std::string(" \0", 2)) + 1);
       return is_sleeping && activity.size() > at + 34 ? activity.substr(activity.size() - 24) : "";

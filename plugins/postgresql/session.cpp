@@ -23,8 +23,7 @@ std::string first_line_of(const char* message) {
 /// those of authorization, of a full connection table, and of a missing database or permission.
 bool is_rejection(const std::string& message) {
   constexpr std::array kStates{":  28", ":  53", ":  3D", ":  42"};
-  return std::ranges::any_of(
-      kStates, [&](const char* state) { return message.find(state) != std::string::npos; });
+  return std::ranges::any_of(kStates, [&](const char* state) { return message.contains(state); });
 }
 
 std::string owned(char* text, const char* what) {

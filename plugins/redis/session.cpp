@@ -127,7 +127,7 @@ bool Session::receive() {
 }
 
 std::optional<std::string> Session::take_line() {
-  while (received_.find("\r\n") == std::string::npos) {
+  while (!received_.contains("\r\n")) {
     if (!receive()) {
       return std::nullopt;
     }

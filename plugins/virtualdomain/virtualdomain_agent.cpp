@@ -33,7 +33,7 @@ std::optional<std::string> name_in(std::string_view config) {
 /// A URI with a transport or a host may start ssh or prompt for a password.
 bool is_local(std::string_view uri) {
   const std::string_view driver = take_until(uri, ':');
-  return driver.empty() || (driver.find('+') == std::string_view::npos && uri.starts_with("///"));
+  return driver.empty() || (!driver.contains('+') && uri.starts_with("///"));
 }
 
 std::optional<Domain> domain_of(const ActionContext& context) {

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 
 BUILD = None
 
@@ -96,6 +97,11 @@ class OutsideTheTree(unittest.TestCase):
 
     def test_a_promotable_cxx_project(self):
         self.check_project("c++", "--promotable")
+
+    def test_a_cxx_project_with_the_distributions_compiler_and_cmake(self):
+        """They may be older than those that mainstay itself requires."""
+        with unittest.mock.patch.dict(os.environ, PATH="/usr/sbin:/usr/bin"):
+            self.check_packages(self.check_project("c++"), "/mainstay/agents/My_cxx.so")
 
     def test_c_projects(self):
         self.check_project("c", "--promotable")

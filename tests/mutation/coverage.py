@@ -37,9 +37,9 @@ def measure(scenarios: int) -> Any:
         for test, has_passed in zip(tests, pool.map(passes, tests)):
             if not has_passed:
                 print(f"warning: {test.name} has failed")
-    run("llvm-profdata", "merge", "--failure-mode=all", "-o", f"{profiles}/all", *map(str, profiles.glob("*.profraw")))
+    run("llvm-profdata-22", "merge", "--failure-mode=all", "-o", f"{profiles}/all", *map(str, profiles.glob("*.profraw")))
     objects = [f"--object={BUILD / path}" for path in (*PROGRAMS, *(f"tests/{target}" for target in suite.TEST_PROGRAMS))]
-    report = subprocess.run(["llvm-cov", "export", "--skip-functions", "--skip-expansions", f"--instr-profile={profiles}/all",
+    report = subprocess.run(["llvm-cov-22", "export", "--skip-functions", "--skip-expansions", f"--instr-profile={profiles}/all",
                              str(BUILD / PROGRAMS[0]), *objects], check=True, capture_output=True).stdout
     return json.loads(report)["data"][0]["files"]
 

@@ -15,12 +15,12 @@ import json
 import os
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 
-# From version 22 on, clang-tidy skips system headers, which makes it four times faster.
-TIDY, COMPILER = ("clang-tidy-22", "clang++-22") if shutil.which("clang-tidy-22") else ("clang-tidy", "clang++")
+TIDY, COMPILER = "clang-tidy-22", "clang++-22"
+# By default, clang would take the C++ library of the distribution's older GCC.
+LIBRARY = "--gcc-install-dir=" + os.path.dirname(subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True))
 PASSED = os.path.join(os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache"), "mainstay-lint")
 
 
@@ -77,7 +77,7 @@ def once(key, look):
 
 
 def preprocessed(path, flags):
-    return run([COMPILER, "-x", "c++", *flags, "-E", "-C", path]).stdout
+    return run([COMPILER, LIBRARY, "-x", "c++", *flags, "-E", "-C", path]).stdout
 
 
 def tidy(path, build, flags, lines, rules):
@@ -91,7 +91,7 @@ def tidy(path, build, flags, lines, rules):
     only = [f"--line-filter={json.dumps(judged)}"] if lines else []
     # A unit is nothing but sources that it includes. In tests the analyser spends two thirds of all time on GoogleTest's macros.
     checks = "-bugprone-suspicious-include" + (",-clang-analyzer-*" if "tests" in path.split("/") else "")
-    command = [TIDY, "--quiet", f"--checks={checks}", *only, "-p", build, path]
+    command = [TIDY, "--quiet", f"--extra-arg={LIBRARY}", f"--checks={checks}", *only, "-p", build, path]
     return once(f"{TIDY} {rules} {judged} {text}", lambda: run(command))
 
 

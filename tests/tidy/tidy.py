@@ -123,10 +123,6 @@ BANNED = [
       "plugins/shared/partial/socket.cpp", "tests/component/", "tests/lab/")),
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
-    # ./demo uses clang 14, which cannot instantiate the views of libstdc++ 12. These algorithms return a view.
-    ("a view, which clang 14 cannot compile: use iterators",
-     r"\bviews::|\branges::(\w+_view|subrange|(stable_)?partition|remove(_if)?|unique|rotate|equal_range|search(_n)?|find_end)\b",
-     ()),
     ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b",
      ("core/executor/host/", "core/os/linux/asio_loop.", "core/api/transport/connections.cpp", "core/api/transport/host_client.cpp",
       "plugins/", "tests/")),

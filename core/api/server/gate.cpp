@@ -214,8 +214,7 @@ ApiResponse Gate::page(const std::string& path) const {
     std::string tag = digest_of(content).substr(0, 16);
     return ApiResponse{.body = std::move(content), .type = type_of(name), .tag = std::move(tag)};
   };
-  if (!settings_.page_directory.empty() && !name.starts_with('.') &&
-      name.find('/') == std::string::npos) {
+  if (!settings_.page_directory.empty() && !name.starts_with('.') && !name.contains('/')) {
     if (auto content = read_file(settings_.page_directory + "/" + name, kMaxFile)) {
       return found(std::move(*content));
     }

@@ -101,7 +101,7 @@ bool may_use_cluster(const passwd& user) {
   std::vector<gid_t> groups(NGROUPS_MAX);
   ::getgrouplist(user.pw_name, user.pw_gid, groups.data(), &count);
   groups.resize(static_cast<std::size_t>(std::clamp(count, 0, NGROUPS_MAX)));
-  return std::find(groups.begin(), groups.end(), wanted) != groups.end();
+  return std::ranges::contains(groups, wanted);
 }
 
 /// mainstayd logs it with what he does later. Only a kernel with audit has it.

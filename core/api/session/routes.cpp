@@ -95,7 +95,7 @@ Strings options_of(std::string_view query, std::span<const std::string_view> nam
   while (!query.empty()) {
     std::string_view value = take_until(query, '&');
     const std::string_view name = take_until(value, '=');
-    if (std::find(names.begin(), names.end(), name) != names.end()) {
+    if (std::ranges::contains(names, name)) {
       options.push_back("--" + std::string(name) + "=" + unescaped(value));
     }
   }

@@ -74,7 +74,7 @@ Result<KnownHosts> parse_known_hosts(std::string_view text) {
                   formatted("too many known hosts: the limit is {}", kMaxKnownHosts));
     }
     KnownHost host{std::string(name), std::string(key), std::string(address)};
-    if (std::find(hosts.begin(), hosts.end(), host) == hosts.end()) {
+    if (!std::ranges::contains(hosts, host)) {
       hosts.push_back(std::move(host));
     }
   }

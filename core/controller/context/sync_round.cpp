@@ -208,7 +208,7 @@ void SyncRound::add_joiners(SyncResult& result) const {
     names.insert(offers_.at(id).name);
   }
   for (const std::uint32_t id : members_) {
-    if (std::find(result.seniority.begin(), result.seniority.end(), id) == result.seniority.end()) {
+    if (!std::ranges::contains(result.seniority, id)) {
       result.seniority.push_back(id);
       const Offer& offer = offers_.at(id);
       result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
@@ -254,9 +254,7 @@ SyncResult SyncRound::decide() const {
   result.quorate = winner->second.offer->quorate;
   result.is_new_cluster = winner->second.offer->seniority.empty();
   result.accepted = winner->second.accepted;
-  const auto won = [&](std::uint32_t id) {
-    return std::find(result.winners.begin(), result.winners.end(), id) != result.winners.end();
-  };
+  const auto won = [&](std::uint32_t id) { return std::ranges::contains(result.winners, id); };
   for (const std::uint32_t id : winner->second.offer->seniority) {
     if (won(id)) {
       result.seniority.push_back(id);

@@ -42,7 +42,7 @@ void DecisionLog::note_warnings(Context& node, const planner::Plan& plan) {
     return std::ranges::count(warnings_, warning) == 0 &&
            std::ranges::any_of(node.in_flight(), [&](const auto& entry) {
              return changes_state(entry.second.task) &&
-                    warning.find(without_number(entry.second.resource)) != std::string::npos;
+                    warning.contains(without_number(entry.second.resource));
            });
   });
   for (const std::string& warning : warnings) {

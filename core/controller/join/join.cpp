@@ -41,10 +41,6 @@ std::vector<std::uint32_t> stayed(const model::View& before, const model::View& 
   return ids;
 }
 
-bool contains(const std::vector<std::uint32_t>& ids, std::uint32_t id) {
-  return std::find(ids.begin(), ids.end(), id) != ids.end();
-}
-
 /// A daemon that leaves may not have received these.
 std::vector<DispatchedAction> unconfirmed_notifications(const InFlight& in_flight,
                                                         const std::string& node) {
@@ -125,7 +121,7 @@ void Join::change_view(const model::View& view) {
   parts_.transport.restart();
   // The timeout restarts for a member whose mainstayd has returned, even if that then hangs.
   for (const std::uint32_t id : ids_of(node_.view().members)) {
-    if (!contains(remaining, id)) {
+    if (!std::ranges::contains(remaining, id)) {
       parts_.dc.daemon_returned(id);
       timeouts_.erase(id);
     }
@@ -133,7 +129,7 @@ void Join::change_view(const model::View& view) {
   if (cluster != nullptr) {
     std::vector<std::uint32_t> gone;
     for (const auto& [id, member] : node_.nodes().members()) {
-      if (!contains(remaining, id)) {
+      if (!std::ranges::contains(remaining, id)) {
         gone.push_back(id);
       }
     }
@@ -145,7 +141,7 @@ void Join::change_view(const model::View& view) {
   if (cluster == nullptr || cluster->admission || somebody_new || after_gap || can_raise_level()) {
     const bool is_restart_possible =
         std::ranges::any_of(before.members, [&](const model::Member& member) {
-          return !contains(remaining, member.id) && lists_host(view.hosts, member.id);
+          return !std::ranges::contains(remaining, member.id) && lists_host(view.hosts, member.id);
         });
     begin_round(ballot_ + 1, is_restart_possible);
   }
@@ -356,7 +352,7 @@ bool Join::all_hosts_are_there() const {
   const std::vector<std::uint32_t> members = ids_of(node_.view().members);
   return !node_.view().configured.empty() &&
          std::all_of(node_.view().configured.begin(), node_.view().configured.end(),
-                     [&](const auto& node) { return contains(members, node.id); });
+                     [&](const auto& node) { return std::ranges::contains(members, node.id); });
 }
 
 /// The state of the previous daemon shows that no other member is to be expected.
@@ -364,8 +360,9 @@ bool Join::can_resume() const {
   const std::optional<RestartRecord> record = parts_.predecessor.record_to_offer();
   const std::vector<std::uint32_t> present = ids_of(node_.view().members);
   return record && record->resumable &&
-         std::ranges::all_of(record->resumable->sessions,
-                             [&](const auto& each) { return contains(present, each.first); });
+         std::ranges::all_of(record->resumable->sessions, [&](const auto& each) {
+           return std::ranges::contains(present, each.first);
+         });
 }
 
 void Join::offer_when_met() {
@@ -432,7 +429,8 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
                                                      : std::vector<std::uint32_t>{};
   silent.insert(silent.end(), too_old_.begin(), too_old_.end());
   const SyncResult result = round()->decide();
-  if (parts_.authority.awaits_configuration() && contains(result.winners, node_.self().id)) {
+  if (parts_.authority.awaits_configuration() &&
+      std::ranges::contains(result.winners, node_.self().id)) {
     return;  // an empty configuration would stop every resource; sync_overdue() tries again
   }
   member_levels_ = result.levels;
@@ -451,7 +449,7 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   }
   const std::vector<std::uint32_t> unsynced_nodes =
       result.is_new_cluster ? silent : std::vector<std::uint32_t>{};
-  if (!contains(result.winners, node_.self().id)) {
+  if (!std::ranges::contains(result.winners, node_.self().id)) {
     lose_round(result, unsynced_nodes);
     return;
   }
@@ -683,8 +681,9 @@ void Join::sync_overdue() {
 bool Join::may_close(const SyncRound& round) const {
   const std::vector<std::uint32_t> silent = round.silent();
   if (node_.is<InCluster>() && !round.has_rival(node_.nodes().seniority())) {
-    return std::ranges::none_of(
-        silent, [this](std::uint32_t id) { return contains(node_.nodes().seniority(), id); });
+    return std::ranges::none_of(silent, [this](std::uint32_t id) {
+      return std::ranges::contains(node_.nodes().seniority(), id);
+    });
   }
   return supports(round.level(), Feature::silent_members) &&
          std::ranges::all_of(silent, [&](std::uint32_t id) {

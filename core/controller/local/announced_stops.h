@@ -35,7 +35,7 @@ class AnnouncedStops {
   bool contains(std::string_view resource, TimePoint now) const {
     const std::string word = " " + std::string(resource) + " ";
     return std::ranges::any_of(lists_, [&](const auto& each) {
-      return now < each.second.until && each.second.names.find(word) != std::string::npos;
+      return now < each.second.until && each.second.names.contains(word);
     });
   }
 

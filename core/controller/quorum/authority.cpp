@@ -49,9 +49,7 @@ std::vector<std::string> Authority::silent_hosts() const {
     return names;
   }
   for (const model::Node& host : node_.view().hosts) {
-    const bool is_unsynced =
-        std::find(cluster->unsynced_nodes.begin(), cluster->unsynced_nodes.end(), host.id) !=
-        cluster->unsynced_nodes.end();
+    const bool is_unsynced = std::ranges::contains(cluster->unsynced_nodes, host.id);
     if (!node_.nodes().members().contains(host.id) && (is_unsynced || !has_all_changes())) {
       names.push_back(node_.name_of(host.id));
     }

@@ -25,7 +25,7 @@ auto find_by_name(Members& members, const std::string& name) {
 }  // namespace
 
 bool lists_host(const std::vector<model::Node>& nodes, std::uint32_t id) {
-  return std::ranges::find(nodes, id, &model::Node::id) != nodes.end();
+  return std::ranges::contains(nodes, id, &model::Node::id);
 }
 
 const Member* ClusterNodes::find(const std::string& name) const {

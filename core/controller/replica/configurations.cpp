@@ -74,7 +74,7 @@ std::optional<bool> Configurations::had(const cib::Version& version,
 }
 
 bool Configurations::has_done(const std::string& once) const {
-  return std::find(done_.begin(), done_.end(), fingerprint(once)) != done_.end();
+  return std::ranges::contains(done_, fingerprint(once));
 }
 
 void Configurations::note_done(const std::string& once) {

@@ -22,9 +22,8 @@ std::string replica_of(const executor::RunFrame& frame) {
   }
   const auto options = frame.parameters.find("run_opts");
   const std::size_t engine = frame.resource.rfind("-" + frame.type + "-");
-  if (options == frame.parameters.end() ||
-      options->second.find(kSecretMount) == std::string::npos || engine == std::string::npos ||
-      !ocf::is_file_name(frame.resource)) {
+  if (options == frame.parameters.end() || !options->second.contains(kSecretMount) ||
+      engine == std::string::npos || !ocf::is_file_name(frame.resource)) {
     return "";
   }
   return std::string(frame.resource).erase(engine, frame.type.size() + 1);

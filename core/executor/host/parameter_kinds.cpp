@@ -11,17 +11,12 @@ void add(std::string& list, const std::string& name) {
   list += list.empty() ? " " + name + " " : name + " ";
 }
 
-template <std::size_t N>
-bool is_one_of(const std::array<std::string_view, N>& words, std::string_view word) {
-  return std::find(words.begin(), words.end(), word) != words.end();
-}
-
 }  // namespace
 
 bool shows_parameters(std::string_view standard, std::string_view action) {
   constexpr std::array<std::string_view, 7> kActions = {
       "start", "monitor", "promote", "reload", "reload-agent", "migrate_to", "migrate_from"};
-  return standard == "ocf" && is_one_of(kActions, action);
+  return standard == "ocf" && std::ranges::contains(kActions, action);
 }
 
 model::ParameterKinds parameter_kinds(const agent::AgentInfo& info) {
@@ -35,7 +30,7 @@ model::ParameterKinds parameter_kinds(const agent::AgentInfo& info) {
     if (kinds.restart && (reloads ? !parameter.reloadable : parameter.unique)) {
       add(*kinds.restart, parameter.name);
     }
-    if (parameter.secret || is_one_of(kSecrets, parameter.name)) {
+    if (parameter.secret || std::ranges::contains(kSecrets, parameter.name)) {
       add(kinds.secret, parameter.name);
     }
   }

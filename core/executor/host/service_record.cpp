@@ -15,7 +15,7 @@ constexpr std::size_t kMaxPidFiles = 4;
 }  // namespace
 
 void ServiceRecord::add(const Root& root) {
-  if (std::ranges::find(roots, root.id, &Root::id) != roots.end()) {
+  if (std::ranges::contains(roots, root.id, &Root::id)) {
     return;
   }
   if (roots.size() < kMaxRoots) {
@@ -50,7 +50,7 @@ std::vector<ProcessId> leftovers_among(const std::vector<ProcessEntry>& members,
   for (const ProcessEntry& member : members) {
     children.emplace(member.parent, member.id.pid);
     if (member.id.started < dead_root.started ||
-        std::ranges::find(record.roots, member.id, &Root::id) != record.roots.end()) {
+        std::ranges::contains(record.roots, member.id, &Root::id)) {
       pending.push_back(member.id.pid);
     }
   }
@@ -82,8 +82,7 @@ std::vector<std::string> pid_files_of(const agent::AgentCall& call, const agent:
   }
   std::vector<std::string> files;
   for (const auto& [name, value] : values) {
-    const bool is_pid =
-        name.find("pid") != std::string::npos || name.find("PID") != std::string::npos;
+    const bool is_pid = name.contains("pid") || name.contains("PID");
     if (is_pid && value.starts_with('/') && files.size() < kMaxPidFiles) {
       files.push_back(value);
     }

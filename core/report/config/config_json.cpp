@@ -413,7 +413,7 @@ std::string defaults_json(const cib_edit::Snapshot& at, const std::string& secti
 std::string tags_json(const cib_edit::Snapshot& at, const Strings& ids) {
   OrderedJson tags = OrderedJson::array();
   for (const pugi::xml_node tag : cib_edit::section(at.cib, "tags").children("tag")) {
-    if (ids.empty() || std::find(ids.begin(), ids.end(), cib_edit::id_of(tag)) != ids.end()) {
+    if (ids.empty() || std::ranges::contains(ids, cib_edit::id_of(tag))) {
       tags.push_back({{"id", cib_edit::id_of(tag)}, {"idref_list", ids_in(tag, "obj_ref")}});
     }
   }

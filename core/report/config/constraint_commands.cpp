@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 6> kUnspoken = {
 /// The part of the constraint that no command accepts. Empty if there is none.
 std::string unspoken_part(const pugi::xml_node& constraint) {
   const auto is_unspoken = [](std::string_view name) {
-    return !name.empty() && std::find(kUnspoken.begin(), kUnspoken.end(), name) != kUnspoken.end();
+    return !name.empty() && std::ranges::contains(kUnspoken, name);
   };
   if (const auto found = constraint.find_attribute(
           [&](const pugi::xml_attribute& attribute) { return is_unspoken(attribute.name()); })) {

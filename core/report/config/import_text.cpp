@@ -19,7 +19,7 @@ namespace {
 
 void add_new(Strings& sentences, const Strings& more) {
   for (const std::string& sentence : more) {
-    if (std::find(sentences.begin(), sentences.end(), sentence) == sentences.end()) {
+    if (!std::ranges::contains(sentences, sentence)) {
       sentences.push_back(sentence);
     }
   }

@@ -78,7 +78,7 @@ std::string property_text(const cib::Document& cib, const Strings& names, Defaul
   }
   std::string text = "Cluster Properties:\n";
   for (const auto& [name, value] : shown) {
-    if (names.empty() || std::find(names.begin(), names.end(), name) != names.end()) {
+    if (names.empty() || std::ranges::contains(names, name)) {
       text += formatted(" {}: {}\n", name, value);
     }
   }

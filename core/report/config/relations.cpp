@@ -69,7 +69,7 @@ std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_nod
   for (const pugi::xml_node& order : cib_edit::section(cib, "constraints").children("rsc_order")) {
     if (order.child("resource_set")) {
       Strings members = members_of_sets(order);
-      if (std::find(members.begin(), members.end(), id) != members.end()) {
+      if (std::ranges::contains(members, id)) {
         sets.push_back({RelationKind::order_set, order, std::move(members)});
       }
       continue;

@@ -61,7 +61,7 @@ std::string default_commands_text(const cib::Document& cib, const std::string& s
 std::string tag_commands_text(const cib::Document& cib, const Strings& ids) {
   std::string text;
   for (const pugi::xml_node tag : cib_edit::section(cib, "tags").children("tag")) {
-    if (!ids.empty() && std::find(ids.begin(), ids.end(), cib_edit::id_of(tag)) == ids.end()) {
+    if (!ids.empty() && !std::ranges::contains(ids, cib_edit::id_of(tag))) {
       continue;
     }
     text += "mainstay tag create " + typed(cib_edit::id_of(tag));

@@ -13,7 +13,7 @@ std::string typed_attributes(const pugi::xml_node& element,
                              std::initializer_list<std::string_view> without) {
   std::string text;
   for (const pugi::xml_attribute& attribute : element.attributes()) {
-    if (std::find(without.begin(), without.end(), attribute.name()) == without.end()) {
+    if (!std::ranges::contains(without, attribute.name())) {
       text += " " + typed(formatted("{}={}", attribute.name(), attribute.value()));
     }
   }

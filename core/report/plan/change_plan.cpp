@@ -58,9 +58,7 @@ void add_new_findings(Strings& warnings, const Strings& changed, const Strings& 
   const Strings own = warnings;
   for (const std::string& finding : changed) {
     const std::string_view fact = std::string_view(finding).substr(0, finding.find("; "));
-    const auto repeats = [&](const std::string& warning) {
-      return warning.find(fact) != std::string::npos;
-    };
+    const auto repeats = [&](const std::string& warning) { return warning.contains(fact); };
     if (!known.contains(finding) && std::ranges::none_of(own, repeats)) {
       warnings.push_back(finding);
     }

@@ -55,7 +55,7 @@ RunState leading_state(const std::vector<RunState>& states, bool is_enabled) {
   for (const RunState each : {RunState::blocked, RunState::failed, RunState::unknown,
                               RunState::stopping, RunState::starting, RunState::partial,
                               RunState::not_promoted, RunState::started, RunState::stopped}) {
-    if (std::ranges::find(states, each) != states.end()) {
+    if (std::ranges::contains(states, each)) {
       return each == RunState::stopped && !is_enabled ? RunState::disabled : each;
     }
   }
@@ -78,8 +78,8 @@ void assess_primitive(const ClusterState& state, ResourceEntry& entry) {
   }
   entry.state = leading_state(states, entry.is_enabled);
   entry.is_connection = state.resource(entry.instances.front()).is_remote;
-  entry.is_down = entry.is_enabled && !entry.is_connection &&
-                  std::ranges::find(states, RunState::started) == states.end();
+  entry.is_down =
+      entry.is_enabled && !entry.is_connection && !std::ranges::contains(states, RunState::started);
 }
 
 void assess_collective(const ClusterState& state, const ResourceTree& tree, ResourceEntry& entry) {

@@ -254,7 +254,7 @@ class Circles {
   std::vector<std::string> reasons_on(const std::vector<Step>& way) const {
     std::vector<std::string> reasons;
     const auto add = [&](std::string reason) {
-      if (std::find(reasons.begin(), reasons.end(), reason) == reasons.end()) {
+      if (!std::ranges::contains(reasons, reason)) {
         reasons.push_back(std::move(reason));
       }
     };

@@ -89,9 +89,9 @@ bool is_named(std::string_view name, std::string_view wanted) {
 }
 
 bool concerns(const Rewrite& rewrite, std::string_view name, std::string_view value) {
-  const bool fits = rewrite.value.ends_with(':') ? value.starts_with(rewrite.value) &&
-                                                       value.find(',') == std::string_view::npos
-                                                 : rewrite.value.empty() || value == rewrite.value;
+  const bool fits = rewrite.value.ends_with(':')
+                        ? value.starts_with(rewrite.value) && !value.contains(',')
+                        : rewrite.value.empty() || value == rewrite.value;
   return fits && is_named(name, rewrite.name);
 }
 

@@ -38,7 +38,7 @@ void Observation::add_file(std::string_view path) {
 }
 
 void Observation::add_program(std::string_view name) {
-  if (name.find('/') != std::string_view::npos) {
+  if (name.contains('/')) {
     add_file(name);
     return;
   }

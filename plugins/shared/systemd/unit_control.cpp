@@ -121,7 +121,7 @@ agent::StartRecord triggers_of(const ActionContext& context, const std::string& 
 void record_trigger(const ActionContext& context, const std::string& unit,
                     const std::string& trigger) {
   const std::string known = triggers_of(context, unit).read().value_or(" ");
-  if (known.find(" " + trigger + " ") == std::string::npos) {
+  if (!known.contains(" " + trigger + " ")) {
     triggers_of(context, unit).write(known + trigger + " ");
   }
 }

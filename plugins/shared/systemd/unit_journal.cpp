@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <ranges>
 #include <string_view>
 
 #include "core/base/number.h"
@@ -80,7 +81,7 @@ bool may_hold_secret(std::string text) {
       "bearer", "credential", "apikey", "access_key", "private key"};
   const std::size_t address = text.find("://");
   return std::any_of(kWords.begin(), kWords.end(),
-                     [&](std::string_view word) { return text.find(word) != std::string::npos; }) ||
+                     [&](std::string_view word) { return text.contains(word); }) ||
          (address != std::string::npos && text.find('@', address) != std::string::npos);
 }
 
@@ -106,15 +107,14 @@ std::string cause_in(const std::vector<JournalLine>& lines) {
   const bool marked = std::any_of(lines.begin(), lines.end(),
                                   [](const JournalLine& line) { return line.priority <= kError; });
   std::string cause;
-  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot read the library's reverse_view
-  for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
-    if ((marked && line->priority > kError) || line->text.empty() || may_hold_secret(line->text)) {
+  for (const JournalLine& line : lines | std::views::reverse) {
+    if ((marked && line.priority > kError) || line.text.empty() || may_hold_secret(line.text)) {
       continue;
     }
-    if (!cause.empty() && cause.size() + line->text.size() >= kMaxCause) {
+    if (!cause.empty() && cause.size() + line.text.size() >= kMaxCause) {
       break;
     }
-    cause.insert(0, line->text.substr(0, kMaxCause) + (cause.empty() ? "" : " "));
+    cause.insert(0, line.text.substr(0, kMaxCause) + (cause.empty() ? "" : " "));
   }
   std::replace_if(
       cause.begin(), cause.end(), [](char c) { return c >= 0 && c < ' '; }, ' ');

@@ -158,7 +158,15 @@ def test_standalone(lab, admin):
     admin.claim(os.path.exists(host.root + SAVED), "what stopped at shutdown still had its network file system")
     host.boot()
     admin.type_until("alone", "mainstay status", expect=(VIP_STARTED, WEB_STARTED))
+    check_libraries(admin)
     remove_the_package(admin)
+
+
+def check_libraries(admin):
+    """The host is a copy of this machine, so it also has the compiler's directory. A user's node does not."""
+    admin.chapter("The programs load only libraries of the distribution and of the package")
+    admin.type("alone", "ldd $(dpkg --listfiles mainstay | grep -E '^(/usr)?/(s?bin|libexec|lib/systemd/system-generators)/') 2>/dev/null"
+                        " | grep -o '=> [^ ]*' | sort -u", expect=r"/libstdc\+\+", reject=r"=> (?!(/usr)?/lib)")
 
 
 def remove_the_package(admin):
@@ -171,4 +179,4 @@ def remove_the_package(admin):
     admin.type("alone", "tail -n 1 /etc/mainstay/mainstay.conf", expect="^# mine$")
     admin.type_until("alone", "mainstay status", expect=(VIP_STARTED, WEB_STARTED))
     admin.type("alone", "dpkg --purge mainstay")
-    admin.type("alone", "ls -d /{etc,run,var/lib,usr/libexec}/mainstay /usr/lib/*/mainstay", code=2, reject="^/")
+    admin.type("alone", "ls -d /{etc,run,var/lib,usr/lib,usr/libexec}/mainstay /usr/lib/*/mainstay", code=2, reject="^/")
