@@ -39,9 +39,13 @@ Summary:        High-availability cluster resource manager
 License:        Apache-2.0
 Source0:        %{name}-%{version}.tar.gz
 
-# Enterprise Linux has older packages of these two. The build takes them from PATH, and CMake checks their versions.
 %if %{defined fedora}
 BuildRequires:  cmake >= 4.4, gcc-c++ >= 16
+%endif
+# Enterprise Linux has older packages of these two, so the build takes them from PATH. Its annobin plugin fits only its own GCC.
+%if %{defined rhel}
+%global __cmake cmake
+%undefine _annotated_build
 %endif
 %if %{defined fedora} || %{defined rhel}
 BuildRequires:  cmake, gcc-c++, ninja-build, systemd-rpm-macros
