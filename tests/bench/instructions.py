@@ -7,6 +7,7 @@ instructions.json by more than the tolerance. --record rewrites that file. The c
 """
 
 import json
+import os
 import platform
 import re
 import shutil
@@ -108,6 +109,7 @@ def main(build, *options):
     if not is_comparable or not install_valgrind(valgrind):
         print("skipped: the benchmark requires Debian 12 on x86-64, and micromamba to install valgrind")
         return 77
+    os.environ.pop("MAINSTAY_ABORT_ON_VIOLATION", None)  # Only tests check the invariants after every event.
     enter_namespaces()
     counts = measure(CountedCluster(build, valgrind / "bin"))
     if "--record" in options:
