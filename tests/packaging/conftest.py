@@ -18,5 +18,8 @@ def mainstay(distribution, tmp_path_factory):
 
 
 @pytest.fixture(scope="session")
-def stubs(distribution, tmp_path_factory):
-    return rpms.as_repository(rpms.build_stubs(tmp_path_factory.mktemp("stubs"), [base_system(), *cluster_packages(distribution)]))
+def stubs(distribution, mainstay, tmp_path_factory):
+    """The programs are empty, but a private C++ runtime is real. It may require only the C library."""
+    required = rpms.libraries_required_by(mainstay.glob("**/*.rpm"))
+    base = base_system([name for name in required if name.startswith(("ld-linux", "libc.so", "libdl.so", "libm.so", "rtld("))])
+    return rpms.as_repository(rpms.build_stubs(tmp_path_factory.mktemp("stubs"), [base, *cluster_packages(distribution)]))
