@@ -75,7 +75,8 @@ mainstay_describe_tests(component_agent_package component_agent_conformance comp
 # LeakSanitizer does not work under strace.
 set_tests_properties(component_durable_writes component_read_errors PROPERTIES ENVIRONMENT ASAN_OPTIONS=detect_leaks=0)
 # `agent test` would take the memory that AddressSanitizer holds back for a leak.
-set_tests_properties(component_api_reference PROPERTIES ENVIRONMENT ASAN_OPTIONS=quarantine_size_mb=0:thread_local_quarantine_size_kb=0)
+set_tests_properties(component_api_reference PROPERTIES
+  ENVIRONMENT ASAN_OPTIONS=quarantine_size_mb=0:thread_local_quarantine_size_kb=0:detect_stack_use_after_return=0)
 
 # The agents on the real kernel and the real systemd. They load the plugins as the agent host does.
 add_subdirectory(parity)

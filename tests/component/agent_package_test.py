@@ -136,6 +136,6 @@ class OutsideTheTree(unittest.TestCase):
 
 if __name__ == "__main__":
     BUILD = os.path.abspath(sys.argv.pop(1))
-    # With AddressSanitizer, what its quarantine keeps is no leak of an agent's.
-    os.environ["ASAN_OPTIONS"] = "quarantine_size_mb=0:thread_local_quarantine_size_kb=0"
+    # With AddressSanitizer, what its quarantine and its copies of stack frames keep is no leak of an agent's.
+    os.environ["ASAN_OPTIONS"] = "quarantine_size_mb=0:thread_local_quarantine_size_kb=0:detect_stack_use_after_return=0"
     unittest.main(verbosity=2)
