@@ -245,6 +245,15 @@ bool RemoteNodes::apply(const RemoteLost& lost) {
   }
   drop_actions(lost.node);
   node->resources = Resources::possible;
+  // The scheduler recovers a guest from the failed start alone, as in Pacemaker. If it may not, a
+  // cleanup must be able to start the connection again.
+  if (cib_.supports(Feature::retried_guests) && !node->container.empty() &&
+      parts_.actions.contains(node->start.key) && node->start.on_fail != "ignore") {
+    node->owner.clear();
+    set_state(lost.node, Stopped{});
+    forget_if_unconfigured(lost.node);
+    return true;
+  }
   set_state(lost.node, Lost{});
   if (node->container.empty()) {
     connections_.end(lost.node, *node);

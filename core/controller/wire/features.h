@@ -56,6 +56,7 @@ enum class Feature {
   chained_monitors,     ///< a start carries the monitors that follow it
   ignored_attributes,   ///< an attribute that no plan reads needs no new report of the DC
   lasting_refresh,      ///< the mark of a refresh records whether the resource was unmanaged
+  retried_guests,       ///< a guest whose connection fails to start is not lost
 };
 
 constexpr int level_of(Feature feature) {
@@ -104,6 +105,7 @@ constexpr int level_of(Feature feature) {
     case Feature::chained_monitors:
     case Feature::ignored_attributes:
     case Feature::lasting_refresh:
+    case Feature::retried_guests:
       return 5;
   }
   return kLevel;
