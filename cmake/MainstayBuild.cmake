@@ -71,6 +71,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   endif()
 endif()
 
+# CMake warns about each target that reuses precompiled headers while they are disabled.
+function(mainstay_reuse_headers target source)
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${target} REUSE_FROM ${source})
+  endif()
+endfunction()
+
 # mainstay_library(<name> SOURCES ... [DEPENDS ...]): the static library mainstay_<name> of one folder.
 # Sources include headers by their path from the root of the tree ("core/base/result.h").
 function(mainstay_library name)
@@ -79,7 +86,7 @@ function(mainstay_library name)
   target_include_directories(mainstay_${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(mainstay_${name} PUBLIC ${arg_DEPENDS})
   mainstay_compile_together(mainstay_${name})
-  target_precompile_headers(mainstay_${name} REUSE_FROM mainstay_headers)
+  mainstay_reuse_headers(mainstay_${name} mainstay_headers)
 endfunction()
 
 # mainstay_embed_script(<library> <file> <namespace> <function>): the library gets `const char* function()`, which returns the
@@ -117,7 +124,7 @@ function(mainstay_program name)
   target_link_libraries(${name} PRIVATE ${arg_DEPENDS})
   mainstay_compile_together(${name})
   target_compile_options(${name} PRIVATE -fPIC) # as the folders' libraries, whose precompiled headers it shares
-  target_precompile_headers(${name} REUSE_FROM mainstay_headers)
+  mainstay_reuse_headers(${name} mainstay_headers)
   set_target_properties(${name} PROPERTIES INSTALL_RPATH "${MAINSTAY_PROGRAM_RPATH}")
   install(TARGETS ${name} RUNTIME DESTINATION ${arg_DESTINATION})
   add_dependencies(product ${name})
@@ -225,7 +232,7 @@ function(mainstay_test name)
   target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE ${arg_DEPENDS} mainstay_test_support GTest::gmock GTest::gtest_main)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-  target_precompile_headers(${name} REUSE_FROM mainstay_test_headers)
+  mainstay_reuse_headers(${name} mainstay_test_headers)
   mainstay_compile_together(${name})
   set_source_files_properties(${arg_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   if(arg_SHARDS)
