@@ -57,10 +57,14 @@ def kill_leftovers(copy: pathlib.Path) -> None:
 
 
 def baseline_of(test: suite.Test) -> Baseline:
+    """A generated scenario can fail by a decision that Pacemaker also makes. Its part then detects nothing."""
     with tempfile.NamedTemporaryFile("r") as reached:
         began = time.monotonic()
         if not passes(test, {"MAINSTAY_REACHED": reached.name}, 600):
-            sys.exit(f"{test.name} fails without any mutant")
+            if not test.name.startswith(suite.GENERATED):
+                sys.exit(f"{test.name} fails without any mutant")
+            print(f"omitted: the part with {test.name} fails without any mutant. tests/simulation/search.py can judge it", flush=True)
+            return Baseline(test, 0, set())
         return Baseline(test, time.monotonic() - began, {int(line) for line in reached})
 
 

@@ -17,6 +17,7 @@ COROSYNC_CLIENTS = ("tests/membership_probe", "bin/mainstay-quorum", "bin/mainst
 TEST_PROGRAMS = [*WHOLE, *BY_CASE, "simulation_generated"]
 TARGETS = [*TEST_PROGRAMS, *(pathlib.Path(path).name for path in COROSYNC_CLIENTS)]
 SEEDS_IN_A_PART = 10
+GENERATED = "seeds from"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -49,6 +50,6 @@ def tests(build: pathlib.Path, seeds: int) -> list[Test]:
                                                *(str(build / path) for path in COROSYNC_CLIENTS))))
     found += [Test(f"{directory}/{path.name}", (*simulation, str(path))) for directory in ("cluster", "remote", "found")
               for path in sorted((SOURCE / "tests/simulation/scenarios" / directory).glob("*.txt"))]
-    found += [Test(f"seeds from {first}", (*simulation, f"--first={first}", f"--count={SEEDS_IN_A_PART}"))
+    found += [Test(f"{GENERATED} {first}", (*simulation, f"--first={first}", f"--count={SEEDS_IN_A_PART}"))
               for first in range(1, seeds + 1, SEEDS_IN_A_PART)]
     return found
