@@ -21,6 +21,7 @@
 #include "core/executor/report_publisher.h"
 #include "core/executor/reported_details.h"
 #include "core/executor/started.h"
+#include "core/model/action_kinds.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::executor {
@@ -177,7 +178,35 @@ class AgentExecutor::Engine {
     backlog_.watch();
     std::vector<JobPtr>& queue = queues_[job->request.resource];
     queue.push_back(job);
-    if (queue.size() == 1 && catalog_known_) {
+    if (job->request.action == "notify") {
+      follow_abandoned_changes(job);
+    }
+    activate_if_due(job);
+  }
+
+  /// The cluster does not wait for an abandoned action before it sends the notifications that
+  /// follow it. The queue of a resource orders only those of the same instance.
+  void follow_abandoned_changes(const JobPtr& notification) {
+    const std::string prefix = model::without_number(notification->request.resource) + ":";
+    for (auto queue = queues_.lower_bound(prefix);
+         queue != queues_.end() && queue->first.starts_with(prefix); ++queue) {
+      for (const JobPtr& job : queue->second) {
+        if (job->abandoned && model::changes_state(job->request.action)) {
+          job->followers.push_back(notification);
+          ++notification->awaited;
+        }
+      }
+    }
+  }
+
+  bool is_due(const JobPtr& job) const {
+    const auto queue = queues_.find(job->request.resource);
+    return catalog_known_ && job->awaited == 0 && queue != queues_.end() &&
+           queue->second.front() == job;
+  }
+
+  void activate_if_due(const JobPtr& job) {
+    if (is_due(job)) {
       activate(job);
     }
   }
@@ -188,11 +217,16 @@ class AgentExecutor::Engine {
       return;
     }
     const bool was_head = queue->second.front() == job;
+    const std::vector<JobPtr> followers = std::exchange(job->followers, {});
     std::erase(queue->second, job);
     if (queue->second.empty()) {
       queues_.erase(queue);
-    } else if (was_head && catalog_known_) {
-      activate(JobPtr(queue->second.front()));
+    } else if (was_head) {
+      activate_if_due(JobPtr(queue->second.front()));
+    }
+    for (const JobPtr& follower : followers) {
+      --follower->awaited;
+      activate_if_due(follower);
     }
   }
 
@@ -214,7 +248,7 @@ class AgentExecutor::Engine {
     const bool again = std::exchange(catalog_known_, true);
     std::vector<JobPtr> waiting;
     for (const auto& [resource, queue] : queues_) {
-      if (!queue.front()->routed) {
+      if (!queue.front()->routed && is_due(queue.front())) {
         waiting.push_back(queue.front());
       }
     }

@@ -27,7 +27,8 @@ class Executor {
   /// may end a running recurring monitor early, which then has the status cancelled.
   virtual bool cancel(std::uint64_t call_id) = 0;
   /// The cluster has no result of the actions that were submitted so far. If the last change of a
-  /// resource does not succeed, its probes then fail until it is stopped. The actions still run.
+  /// resource does not succeed, its probes then fail until it is stopped. The actions still run,
+  /// and later notifications of all instances of their clone wait for those that change a resource.
   virtual void abandon() = 0;
 
   /// Takes a resource of which something may have changed since its last recurring monitor began.

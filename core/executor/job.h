@@ -38,9 +38,12 @@ struct Job {
   bool assistant_watches = false;
   std::vector<std::string> output;   ///< the agent's last error lines
   std::vector<std::string> details;  ///< see model::AgentDetails
-  bool interrupted = false;          ///< it was cancelled while it ran, so its result is discarded
-  bool is_turn = false;              ///< see AgentExecutor::take_turn()
-  bool abandoned = false;            ///< see Executor::abandon()
+  /// The notifications that wait for the end of this action.
+  std::vector<std::shared_ptr<Job>> followers;
+  std::size_t awaited = 0;   ///< the number of actions that have this one among their followers
+  bool interrupted = false;  ///< it was cancelled while it ran, so its result is discarded
+  bool is_turn = false;      ///< see AgentExecutor::take_turn()
+  bool abandoned = false;    ///< see Executor::abandon()
   bool routed = false;
   bool timed_out = false;
   bool aborted = false;  ///< it must not act any more, so it is not tried again
