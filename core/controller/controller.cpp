@@ -162,7 +162,9 @@ void Controller::State::dispatch(const Event& event) {
                           if (message.from == node_.self().id) {
                             contact_.note_delivery();
                           }
-                          if (!node_.is<OutOfCluster>() && !node_.is<LocalShutdown>()) {
+                          if (node_.is<LocalShutdown>()) {
+                            skip(message.from, message.payload);
+                          } else if (!node_.is<OutOfCluster>()) {
                             deliver(message.from, message.payload);
                           }
                         },

@@ -42,6 +42,7 @@ class Controller::State {
 
   // Ordered messages (ordered_messages.cpp)
   void deliver(std::uint32_t from, const std::string& payload);
+  void skip(std::uint32_t from, const std::string& payload);
   void receive_deferred(bool is_urgent);
   void receive(std::uint32_t from, Envelope envelope);
   void observe(std::uint32_t from, const Envelope& envelope);

@@ -49,6 +49,20 @@ void Controller::State::deliver(std::uint32_t from, const std::string& payload) 
   }
 }
 
+/// For a message of the cluster while this node stops its resources alone. The transport then
+/// carries only the messages that the node sends to itself, so it must not count its earlier ones.
+void Controller::State::skip(std::uint32_t from, const std::string& payload) {
+  const auto delivery = from == node_.self().id ? std::nullopt : inbox_.decode(from, payload);
+  if (!delivery) {
+    return;
+  }
+  for (const Envelope& envelope : delivery->envelopes) {
+    if (const auto* offer = std::get_if<Offer>(&envelope.message)) {
+      join_.skip_offer(*offer);
+    }
+  }
+}
+
 /// Each payload is handled as if corosync had delivered it only now.
 void Controller::State::receive_deferred(bool is_urgent) {
   while (inbox_.has_deferred() && (is_urgent || !dc_.defers_messages())) {

@@ -5,6 +5,7 @@
 // messages that are ordered after it until they have the replica as of the decision.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -49,6 +50,8 @@ class Join {
   void drop_silent(const MemberSilent& silent);
 
   void receive_offer(std::uint32_t from, const Offer& offer);
+  /// This node does not answer that offer. Its next offer begins a new round for all members.
+  void skip_offer(const Offer& offer) { ballot_ = std::max(ballot_, offer.ballot); }
   void end_round(const EndRound& end);
   using Kept = std::deque<std::pair<std::uint32_t, Envelope>>;
   /// If this node waits for the snapshot, it returns the messages that must be applied to it.
