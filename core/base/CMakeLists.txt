@@ -8,6 +8,9 @@ mainstay_library(base
 target_link_libraries(mainstay_base PUBLIC nlohmann_json::nlohmann_json Boost::headers)
 # Of fmt the declarations only: format.cpp compiles the library.
 target_include_directories(mainstay_base SYSTEM PUBLIC $<TARGET_PROPERTY:fmt::fmt-header-only,INTERFACE_INCLUDE_DIRECTORIES>)
+# clang 20 and later reject the patterns within fmt 10 and 11.0 if they are checked at compile time (fmt issue 4264).
+set_source_files_properties(format.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON
+  COMPILE_DEFINITIONS FMT_CONSTEVAL=)
 # Alone, so that only programs with a command line of ours carry it.
 set_source_files_properties(command_line.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON
   COMPILE_OPTIONS $<$<NOT:$<BOOL:${MAINSTAY_DEMO}>>:-O1>)
