@@ -12,10 +12,12 @@ from .process import call
 # Not a host's business here: consoles, clocks, hardware, waiting for networks that are there already.
 MASKED = ("getty.target", "console-getty.service", "systemd-logind.service", "systemd-networkd.service",
           "systemd-networkd-wait-online.service", "systemd-timesyncd.service", "systemd-resolved.service",
-          "systemd-udevd.service", "systemd-firstboot.service", "systemd-homed.service", "systemd-sysusers.service",
+          "systemd-firstboot.service", "systemd-homed.service", "systemd-sysusers.service",
           "systemd-update-utmp.service", "e2scrub_reap.service", "ldconfig.service", "systemd-pcrphase.service",
           "apt-daily.timer", "apt-daily-upgrade.timer", "remote-fs.target", "machines.target", "sys-kernel-debug.mount",
           "sys-kernel-tracing.mount", "dev-hugepages.mount", "dev-mqueue.mount")
+# These require a kernel of the host's own, which only emulated machines have.
+KERNEL_UNITS = ("systemd-udevd.service", "systemd-modules-load.service")
 
 SSHD = """PermitRootLogin prohibit-password
 PasswordAuthentication no
@@ -67,7 +69,7 @@ def keep_only_wanted_units(root):
         folder, name = os.path.split(start)
         os.rename(start, f"{folder}/K{name[1:]}")
     link(root, "/etc/systemd/system/default.target", "/lib/systemd/system/multi-user.target")
-    for unit in MASKED:
+    for unit in MASKED + KERNEL_UNITS:
         link(root, f"/etc/systemd/system/{unit}", "/dev/null")
 
 

@@ -56,7 +56,8 @@ class VirtualHost(Host):
 
     def create_disk(self, hosts, keys):
         super().create_disk(hosts, keys)
-        os.unlink(f"{self.root}/etc/systemd/system/systemd-udevd.service")
+        for unit in files.KERNEL_UNITS:
+            os.unlink(f"{self.root}/etc/systemd/system/{unit}")
         for unit in MASKED:
             files.link(self.root, f"/etc/systemd/system/{unit}", "/dev/null")
         call("chroot", self.root, "python3", "-m", "compileall", "-q", "/usr/share/fence")
