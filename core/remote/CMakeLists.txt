@@ -10,6 +10,8 @@ mainstay_library(remote_tls SOURCES tls_link.cpp listener.cpp DEPENDS mainstay_r
 
 mainstay_program(mainstay-remote-link DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay SOURCES link_main.cpp DEPENDS mainstay_remote_tls)
 # Boost 1.74 leaves a pointer of a closed socket uninitialized, and GCC 15 reports that a move copies it.
-target_compile_options(mainstay-remote-link PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-uninitialized>)
+# With fortified sources, GCC 16 assumes that the resolver of Boost 1.75 may return an IP address of any length.
+target_compile_options(mainstay-remote-link PRIVATE
+  "$<$<CXX_COMPILER_ID:GNU>:-Wno-uninitialized;-Wno-array-bounds;-Wno-stringop-overflow>")
 mainstay_program(mainstay-remoted DESTINATION ${CMAKE_INSTALL_SBINDIR} SOURCES remoted_main.cpp
   DEPENDS mainstay_remote mainstay_remote_tls mainstay_daemon)
