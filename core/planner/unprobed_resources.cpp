@@ -11,6 +11,7 @@
 #include "core/cib/evidence.h"
 #include "core/cib/kept_failures.h"
 #include "core/cib/query.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cib/unseen_nodes.h"
 #include "core/planner/rules.h"
 
@@ -195,8 +196,21 @@ Waits for_restarted_nodes(const Draft& draft) {
     return action.kind != model::ActionKind::pseudo && action.kind != model::ActionKind::fence &&
            action.task != Task::monitor && !opens_connection(action);
   };
-  return {{Wait::Kind::ordered, draft.planned(can_harm), std::move(probes),
-           "the node has kept its resources while its mainstayd restarted"}};
+  // A restored failure may leave no node for a connection. The scheduler would then fence the
+  // remote node, because it is connected and not probed yet.
+  Indices restoring = probes;
+  std::erase_if(restoring, [&](std::size_t index) {
+    return !cib::has_kept_failure(draft.document(), draft[index].node, draft[index].resource);
+  });
+  const auto connects_idle_node = [&](const GraphAction& action) {
+    return !restoring.empty() && starts_connection(action) &&
+           !cib::is_remote_unseen(draft.document(), action.resource) &&
+           !cib::may_run_resources(draft.document(), action.resource);
+  };
+  const char* cause = "the node has kept its resources while its mainstayd restarted";
+  Indices connections = draft.planned(connects_idle_node);
+  return {{Wait::Kind::ordered, draft.planned(can_harm), std::move(probes), cause},
+          {Wait::Kind::ordered, std::move(connections), std::move(restoring), cause}};
 }
 
 }  // namespace mainstay::planner
