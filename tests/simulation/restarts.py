@@ -65,10 +65,8 @@ def without_races(steps: list[str], settings: str) -> list[str]:
     for step in steps:
         if step.endswith("cluster stop"):  # The moves must end before the cluster can lose quorum.
             kept.append(step.replace("cluster stop", "stop"))
-        # A new parameter clears the failures. A would move while its node is about to leave the standby. If only its stickiness keeps
-        # it from the node that has failed, any abort between its stop and its start moves it back.
-        is_racing = "on-fail=standby" in settings or ("migration-threshold" in settings and "stickiness=0" not in settings)
-        if not is_racing or " update A " not in step:
+        # A new parameter clears the failures. A would move while its node is about to leave the standby.
+        if "on-fail=standby" not in settings or " update A " not in step:
             kept.append(step)
         if "on-fail=fence" in settings and step.endswith("crash A"):  # A node that cannot be fenced begins no new monitor.
             break
@@ -82,7 +80,7 @@ def scenarios_of(seed: int) -> tuple[str, str]:
     lines, resources, nodes = setup_of(draw, seed, members)
     lines += ["+30s node1 forget", "+0s node1 expect settled"]
     plain, restarted = list(lines), list(lines)
-    steps = without_races([step_of(draw, resources, nodes) for _ in range(draw.randint(1, 5))], " ".join(lines))
+    steps = without_races([step_of(draw, resources, nodes) for _ in range(draw.randint(1, 5))], lines[0])
     certain = draw.randrange(len(steps))
     for index, step in enumerate(steps):
         plain += [f"+0s {step}", f"+{SETTLE_MS}ms node1 false-hint none"]
