@@ -211,6 +211,33 @@ bool restore_failure(Document& document, const std::string& node, const std::str
   return true;
 }
 
+std::string no_answer_from(const std::string& node) {
+  return "no answer from " + node;
+}
+
+bool forget_unanswered(Document& document, const std::string& node) {
+  const auto is_unanswered = [reason = no_answer_from(node)](const pugi::xml_node& entry) {
+    return entry.attribute("op-status").as_int() ==
+               static_cast<int>(model::OperationStatus::timed_out) &&
+           value_of(entry, "exit-reason") == reason;
+  };
+  const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
+  bool has_any = false;
+  for (pugi::xml_node history : state.child("lrm").child("lrm_resources")) {
+    if (const pugi::xml_node failure = failure_entry_of(history); is_unanswered(failure)) {
+      clear_failures(document, node, std::string(value_of(history, "id")),
+                     std::string(value_of(failure, "operation")),
+                     Duration{failure.attribute("interval").as_llong()});
+      history.remove_child(failure);
+      has_any = true;
+    }
+    if (const pugi::xml_node last = last_action_of(history); is_unanswered(last)) {
+      last.attribute("op-status") = model::kOpPending;
+    }
+  }
+  return has_any;
+}
+
 MonitoredRoles monitored_roles(const Document& document, const std::string& node) {
   MonitoredRoles roles;
   const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);

@@ -31,6 +31,13 @@ bool has_kept_failure(const Document& document, const std::string& node,
 /// failure. Returns whether the history has changed.
 bool restore_failure(Document& document, const std::string& node, const std::string& resource);
 
+/// The exit reason of an action whose result has not arrived from that node. It is part of the
+/// replica's digest, so all releases must write the same text.
+std::string no_answer_from(const std::string& node);
+/// Removes the failures with that reason and their counts, and makes their actions pending again.
+/// Returns whether there were any. The caller must then erase the node's history.
+bool forget_unanswered(Document& document, const std::string& node);
+
 /// By resource: the exit code that its recurring monitor expects, if that has run since the last
 /// action.
 using MonitoredRoles = std::map<std::string, int>;

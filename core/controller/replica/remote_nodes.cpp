@@ -144,7 +144,10 @@ Connection RemoteNodes::apply(const RemoteConnected& connected, const std::strin
   }
   connections_.set_time(sent);
   bool is_reset = false;
-  if (!continues_history(node, welcome)) {
+  // The probes replace what the cluster has assumed of an unreachable node.
+  const bool has_assumed =
+      cib_.supports(Feature::unanswered_actions) && cib::forget_unanswered(cib_.document(), name);
+  if (has_assumed || !continues_history(node, welcome)) {
     is_reset = drop_actions(name) || !node.life.empty() || was_lost;
     is_reset = is_reset || (cib_.supports(Feature::lasting_evidence) && !welcome.started.empty());
     renew_history(name, welcome);

@@ -421,8 +421,7 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   result.action = found->second;
   result.rc = model::kOcfErrGeneric;
   result.status = model::OperationStatus::timed_out;
-  // This text is part of the replica's digest, so all releases must write the same one.
-  result.exit_reason = "no answer from " + result.action.node;
+  result.exit_reason = cib::no_answer_from(result.action.node);
   result.took = result.action.timeout;
   const RemoteNode* node = remotes().find(result.action.node);
   const bool awaits_session = supports(Feature::absent_nodes) && is_probe(result.action) &&

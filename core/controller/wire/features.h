@@ -57,6 +57,7 @@ enum class Feature {
   ignored_attributes,   ///< an attribute that no plan reads needs no new report of the DC
   lasting_refresh,      ///< the mark of a refresh records whether the resource was unmanaged
   retried_guests,       ///< a guest whose connection fails to start is not lost
+  unanswered_actions,   ///< a failure for lack of a result ends when its remote node returns
 };
 
 constexpr int level_of(Feature feature) {
@@ -106,6 +107,7 @@ constexpr int level_of(Feature feature) {
     case Feature::ignored_attributes:
     case Feature::lasting_refresh:
     case Feature::retried_guests:
+    case Feature::unanswered_actions:
       return 5;
   }
   return kLevel;
