@@ -17,6 +17,7 @@ import tempfile
 SETTLE_MS = 150_000
 # The state of a cluster is not resumed in another ring. A restart therefore comes after the ring has changed.
 RING_CHANGE_MS = 45_000
+STOP_MS = 2_500  # more than any action-time
 ROLE_CHANGES = ("start", "promote", "demote")
 Outcome = dict[str, int]
 
@@ -73,6 +74,12 @@ def without_races(steps: list[str], settings: str) -> list[str]:
     return kept or ["node1 node unstandby --all"]
 
 
+def may_lose_stickiness(step: str, setup: str) -> bool:
+    """A new parameter stops A and ends its ban from a failed node. Any new plan before its start, even for an unrelated attribute, finds
+    it without stickiness and may move it back. Pacemaker's scheduler decides the same."""
+    return " update A " in step and "migration-threshold" in setup and "stickiness=0" not in setup
+
+
 def scenarios_of(seed: int) -> tuple[str, str]:
     """The texts without and with restarts."""
     draw = random.Random(seed)
@@ -88,6 +95,8 @@ def scenarios_of(seed: int) -> tuple[str, str]:
         delay = draw.choice((draw.randrange(150, 600), draw.randrange(150, 5_000), draw.randrange(150, 30_000)))
         if step.endswith(("breakdown", "cluster stop")) or (step.endswith("crash A") and "on-fail=fence" in lines[0]):
             delay += RING_CHANGE_MS
+        elif may_lose_stickiness(step, " ".join(lines)):
+            delay += STOP_MS
         if index == certain or draw.random() < 0.3:
             restarted.append(f"+{delay}ms " + draw.choice(("node1 restart --all", f"{draw.choice(nodes)} restart")))
         else:
