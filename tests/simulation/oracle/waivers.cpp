@@ -57,6 +57,20 @@ Exception hidden_resource(const World& world, const Check& check) {
   return is_hidden ? "an option that saves probes, with an earlier release" : "";
 }
 
+/// A replica of 0.2.0 takes the loss of a stopping node for its shutdown. Only the history then
+/// causes a fencing. All members must compute the same state, so a later release cannot differ.
+Exception lost_during_shutdown(const World& world, const Check& check) {
+  const auto was_left_running = [&](const Node& node) {
+    return node.owes_shutdown && std::ranges::any_of(node.services, [&](const auto& service) {
+             return primitive_of(service.first) == check.resource;
+           });
+  };
+  const bool is_hidden = predates_0_3(world.scenario) &&
+                         (world.so_far.sets("refresh") || world.so_far.sets("cleanup")) &&
+                         std::ranges::any_of(world.nodes, was_left_running);
+  return is_hidden ? "a refresh and the loss of a stopping node, with 0.2.0" : "";
+}
+
 /// A remote node has no record of a resource that arrived by a migration, until `migrate_from`.
 Exception forgotten_migration(const World& world, const Check& check) {
   const auto may_remember = [&](const Node& node) {
@@ -108,6 +122,7 @@ struct Waiver {
 
 constexpr auto kWaivers = std::to_array<Waiver>({
     {"split-brain", split_brain},
+    {"split-brain", lost_during_shutdown},
     {"order", ignored_failure},
     {"recovery", held_resource},
     {"status", held_resource},

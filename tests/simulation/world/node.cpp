@@ -199,7 +199,7 @@ void Node::boot() {
   // After a reboot, the same programs often receive the same process IDs.
   last_pid_ =
       world_.random.percent(50) ? 500 : static_cast<int>(world_.random.between(501, 30'000));
-  wanted_ = false;
+  wanted_ = owes_shutdown = false;
   std::erase_if(faults_, [](const auto& entry) {
     const Fault fault = entry.first.first;
     return fault == Fault::daemon_hang || fault == Fault::corosync_hang;
@@ -246,6 +246,7 @@ void Node::start_units() {
 
 void Node::stop_daemon() {
   wanted_ = false;
+  owes_shutdown = owes_shutdown || daemon;
   terminate_daemon();
 }
 
@@ -295,6 +296,7 @@ void Node::crash_daemon() {
 void Node::daemon_exited() {
   world_.trace("{}: mainstayd exits", name);
   wanted_ = wanted_ && is_restarting_;
+  owes_shutdown = owes_shutdown && wanted_;
   end_daemon();
   world_.loop.after(world_.random.milliseconds(20, 300), [this] { start_units(); });
 }
