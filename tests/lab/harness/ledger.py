@@ -12,7 +12,7 @@ from .process import poll
 # The directory exists only on the storage, so a write fails where that is not mounted. Each write is a process of its own,
 # which the Filesystem agent may kill.
 WRITER = """for ((n = 1; ; n++)); do
-  dd of={path} oflag=append conv=notrunc,fsync status=none <<<"{run}-$n" 2>/dev/null && echo "{run}-$n"
+  {lock}dd of={path} oflag=append conv=notrunc,fsync status=none <<<"{run}-$n" 2>/dev/null && echo "{run}-$n"
   sleep 1
 done"""
 
@@ -25,9 +25,11 @@ class Write:
 
 
 class Ledger:
-    def __init__(self, directory):
+    def __init__(self, directory, is_shared=False):
+        """`is_shared`: several hosts write at once. They then lock the file, because two appends on GFS2 can get the same offset."""
         self.directory = directory
         self._path = f"{directory}/ledger"
+        self._lock = f"flock {self._path} " if is_shared else ""
         self._writes = []
         self._runs = itertools.count(1)
         self._writers = {}
@@ -36,7 +38,7 @@ class Ledger:
         """Starts a writer on the host, unless it has one. The writer ends with the host's power."""
         if host.name in self._writers and self._writers[host.name].poll() is None:
             return
-        script = WRITER.format(path=self._path, run=f"{host.name}-{next(self._runs)}")
+        script = WRITER.format(lock=self._lock, path=self._path, run=f"{host.name}-{next(self._runs)}")
         writer = subprocess.Popen(host.argv(script), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
         self._writers[host.name] = writer
         threading.Thread(target=self._record, args=(host.name, writer), daemon=True).start()

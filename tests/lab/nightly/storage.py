@@ -50,7 +50,7 @@ class Trial:
     def __init__(self, lab, admin, stack):
         self.lab, self.admin, self.stack = lab, admin, stack
         self.victim = lab.hosts[VICTIM]
-        self.ledger = Ledger(f"{stack.directory}/data")
+        self.ledger = Ledger(f"{stack.directory}/data", is_shared=not stack.group)
         self.is_exclusive = bool(stack.group) and stack.writers == PAIR
 
     def type(self, host, command, **checks):
