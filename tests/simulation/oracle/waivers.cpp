@@ -61,11 +61,11 @@ Exception hidden_resource(const World& world, const Check& check) {
 /// causes a fencing. All members must compute the same state, so a later release cannot differ.
 Exception lost_during_shutdown(const World& world, const Check& check) {
   const auto was_left_running = [&](const Node& node) {
-    return node.owes_shutdown && std::ranges::any_of(node.services, [&](const auto& service) {
+    return node.stops_beside_0_2 && std::ranges::any_of(node.services, [&](const auto& service) {
              return primitive_of(service.first) == check.resource;
            });
   };
-  const bool is_hidden = predates_0_3(world.scenario) &&
+  const bool is_hidden = world.causes.has_disturbed_a_node() &&
                          (world.so_far.sets("refresh") || world.so_far.sets("cleanup")) &&
                          std::ranges::any_of(world.nodes, was_left_running);
   return is_hidden ? "a refresh and the loss of a stopping node, with 0.2.0" : "";

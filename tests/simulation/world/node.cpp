@@ -199,7 +199,7 @@ void Node::boot() {
   // After a reboot, the same programs often receive the same process IDs.
   last_pid_ =
       world_.random.percent(50) ? 500 : static_cast<int>(world_.random.between(501, 30'000));
-  wanted_ = owes_shutdown = false;
+  wanted_ = stops_beside_0_2 = false;
   std::erase_if(faults_, [](const auto& entry) {
     const Fault fault = entry.first.first;
     return fault == Fault::daemon_hang || fault == Fault::corosync_hang;
@@ -245,8 +245,12 @@ void Node::start_units() {
 }
 
 void Node::stop_daemon() {
+  const auto is_old = [](const Node& node) {
+    return !controller::supports(node.daemon ? node.daemon->level() : node.level,
+                                 controller::Feature::protected_history);
+  };
   wanted_ = false;
-  owes_shutdown = owes_shutdown || daemon;
+  stops_beside_0_2 = stops_beside_0_2 || (daemon && std::ranges::any_of(world_.nodes, is_old));
   terminate_daemon();
 }
 
@@ -296,7 +300,7 @@ void Node::crash_daemon() {
 void Node::daemon_exited() {
   world_.trace("{}: mainstayd exits", name);
   wanted_ = wanted_ && is_restarting_;
-  owes_shutdown = owes_shutdown && wanted_;
+  stops_beside_0_2 = stops_beside_0_2 && wanted_;
   end_daemon();
   world_.loop.after(world_.random.milliseconds(20, 300), [this] { start_units(); });
 }
