@@ -11,8 +11,10 @@ mainstay_long_test(night_coverage TIMEOUT 21600 COMMAND ${python} ${CMAKE_CURREN
 
 option(MAINSTAY_COVERAGE "Count the branches that coverage.py reports; requires clang" OFF)
 if(MAINSTAY_COVERAGE)
+  # Helper processes end without exit handlers, and may not inherit the environment. So each counts directly in a file with a fixed path.
+  set(profile -fprofile-instr-generate=${CMAKE_BINARY_DIR}/profiles/%p-%m.profraw -fprofile-continuous)
   foreach(library controller node fencing executor cib_store cib membership corosync_client)
-    target_compile_options(mainstay_${library} PRIVATE -fprofile-instr-generate -fcoverage-mapping)
+    target_compile_options(mainstay_${library} PRIVATE ${profile} -fcoverage-mapping)
     target_link_options(mainstay_${library} INTERFACE -fprofile-instr-generate)
   endforeach()
 endif()

@@ -27,7 +27,6 @@ def measure(scenarios: int) -> Any:
     run("cmake", "--build", str(BUILD), "-j", str(os.cpu_count()), "--target", *suite.TARGETS)
     profiles = BUILD / "profiles"
     shutil.rmtree(profiles, ignore_errors=True)
-    os.environ["LLVM_PROFILE_FILE"] = f"{profiles}/%m.profraw"
 
     def passes(test: suite.Test) -> bool:
         return subprocess.run(test.command, capture_output=True).returncode == 0
@@ -37,9 +36,9 @@ def measure(scenarios: int) -> Any:
         for test, has_passed in zip(tests, pool.map(passes, tests)):
             if not has_passed:
                 print(f"warning: {test.name} has failed")
-    run("llvm-profdata-22", "merge", "--failure-mode=all", "-o", f"{profiles}/all", *map(str, profiles.glob("*.profraw")))
+    run("llvm-profdata-22", "merge", "--failure-mode=all", "-o", f"{BUILD}/merged.profdata", str(profiles))
     objects = [f"--object={BUILD / path}" for path in (*PROGRAMS, *(f"tests/{target}" for target in suite.TEST_PROGRAMS))]
-    report = subprocess.run(["llvm-cov-22", "export", "--skip-functions", "--skip-expansions", f"--instr-profile={profiles}/all",
+    report = subprocess.run(["llvm-cov-22", "export", "--skip-functions", "--skip-expansions", f"--instr-profile={BUILD}/merged.profdata",
                              str(BUILD / PROGRAMS[0]), *objects], check=True, capture_output=True).stdout
     return json.loads(report)["data"][0]["files"]
 
