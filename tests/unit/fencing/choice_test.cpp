@@ -305,5 +305,61 @@ TEST(FencingChoice, AResourceNamedWatchdogIsNotTheBuiltInDevice) {
   EXPECT_EQ(fencing.attempts[1].kind, DeviceKind::watchdog);
 }
 
+Device for_other_nodes(Device device) {
+  device.parameters["pcmk_host_list"] = "node9";
+  return device;
+}
+
+TEST(FencingChoice, AnOperatorsOnForAMemberUnfencesItIfItHasAFabricDevice) {
+  Device disks = device("disks", {"node1"});
+  disks.unfences = true;
+  Device foreign = for_other_nodes(disks);
+  foreign.id = "foreign";
+  const auto tried = [](std::vector<Device> devices) {
+    Fencing fencing{.id = "1", .target = "node2", .session = "7", .action = "on"};
+    Next end;
+    return life(fencing,
+                {.devices = std::move(devices), .by_operator = true, .runs_automatic_on = true},
+                good, end);
+  };
+  const Device ipmi = device("ipmi", {"node1"});
+  EXPECT_THAT(tried({ipmi, foreign, disks}), ElementsAre("on disks@node2"));
+  EXPECT_THAT(tried({ipmi, foreign, device("banned", {})}), ElementsAre("on ipmi@node1"));
+}
+
+TEST(FencingChoice, TheWatchdogCannotSwitchANodeOn) {
+  FencingConfig config{.devices = {device(kWatchdog, {"node1"})}, .by_operator = true};
+  config.devices[0].kind = DeviceKind::watchdog;
+  const Fencing on{.id = "1", .target = "node2", .action = "on"};
+  EXPECT_TRUE(std::holds_alternative<Failed>(next(on, config, 0)));
+}
+
+TEST(FencingChoice, AnOperatorCanSkipTheDelayOfAnAgent) {
+  Fencing fencing = reboot();
+  fencing.timing.skips_device_delays = true;
+  const FencingConfig config{.devices = {device("a", {"node1"}, {{"pcmk_delay_base", "20s"}})}};
+  EXPECT_EQ(std::get<Attempt>(next(fencing, config, 0)).delay, Duration{0});
+}
+
+TEST(FencingChoice, AFailureNamesEachDeviceOfTheTopologyThatCannotBeUsed) {
+  const FencingConfig config{.devices = {for_other_nodes(device("foreign", {"node1"})),
+                                         device("banned", {}), device("unlisted", {"node1"})},
+                             .levels = {{1, {"deleted"}}, {2, {"foreign"}}, {3, {"banned"}}}};
+  EXPECT_EQ(std::get<Failed>(next(reboot(), config, 0)).reason,
+            "no device can fence node2: foreign is in the node's fencing topology, but is "
+            "configured only for other nodes; no other online node is allowed to run banned");
+}
+
+TEST(FencingChoice, TheNumberOfAttemptsIsLimited) {
+  FencingConfig config;
+  for (int number = 0; number < 100; ++number) {
+    config.devices.push_back(device(std::to_string(number), {"node1"}));
+  }
+  Fencing fencing = reboot();
+  Next end;
+  EXPECT_EQ(life(fencing, config, bad, end).size(), 64U);
+  EXPECT_TRUE(std::holds_alternative<Failed>(end));
+}
+
 }  // namespace
 }  // namespace mainstay::fencing

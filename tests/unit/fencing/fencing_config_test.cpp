@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/cib/excerpt.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay::fencing {
@@ -88,6 +89,65 @@ TEST(FencingConfigs, OfTwoHalvesTheMoreImportantIsFencedLater) {
   EXPECT_EQ(delay("10", false), Duration{15'000});
   EXPECT_EQ(delay("0", false), Duration{0});
   EXPECT_EQ(delay("10", true), Duration{0});
+}
+
+TEST(FencingConfigs, InAnOptInClusterADeviceRunsOnlyWhereAConstraintAllowsIt) {
+  const test::Cib cib{.properties = {{"symmetric-cluster", "false"}},
+                      .nodes = test::nodes(3),
+                      .resources = {device_resource("ipmi")},
+                      .constraints = {test::location("l", "ipmi", "node3", "0")},
+                      .status = {test::node_state(1), test::node_state(2), test::node_state(3)}};
+  const Device device = read_fencing_config(cib.document(), "node2", {})->devices.at(0);
+  EXPECT_THAT(device.places, ElementsAre("node3"));
+  EXPECT_FALSE(device.runs_on_target);
+}
+
+TEST(FencingConfigs, TheInstancesOfACloneAreOneDevice) {
+  const auto devices = read({test::clone("all", device_resource("pdu"))}, {}, {}, "node2").devices;
+  ASSERT_EQ(devices.size(), 1U);
+  EXPECT_EQ(devices[0].id, "pdu");
+}
+
+TEST(FencingConfigs, ADeviceMayRequireTheInstalledScript) {
+  for (const std::string implementation : {"shell", "native"}) {
+    const auto device = device_resource("pdu").meta({{"agent-implementation", implementation}});
+    EXPECT_EQ(read({device}, {}, {}, "node2").devices.at(0).force_shell, implementation == "shell");
+  }
+}
+
+TEST(FencingConfigs, ARuleGivesOneNodeOtherParameters) {
+  const test::Element route =
+      test::nvset("instance_attributes", "route", {{"ip", "second"}})
+          .with({{"score", "2"}})
+          .add({test::rule("r", "0", test::expression("e", "#uname", "eq", "node3"))});
+  const test::Element pdu = test::primitive("pdu", "stonith:fence_apc").params({{"ip", "first"}});
+  const Device device = read({pdu.add({route})}, {}, {}, "node2").devices.at(0);
+  EXPECT_EQ(as_on_node(device, "node1").parameters.at("ip"), "first");
+  EXPECT_EQ(as_on_node(device, "node3").parameters.at("ip"), "second");
+}
+
+TEST(FencingConfigs, AnInvalidLevelIsIgnored) {
+  const auto level = [](const std::string& id, const test::XmlAttributes& target) {
+    return test::fencing_level(id, 1, "", "wrong").with(target);
+  };
+  const test::Element topology = test::fencing_topology(
+      {level("no-target", {}), level("pattern", {{"target-pattern", "node("}}),
+       level("no-value", {{"target-attribute", "row"}}),
+       level("unset", {{"target-attribute", "row"}, {"target-value", "left"}}),
+       test::fencing_level("low", 0, "node2", "wrong"),
+       test::fencing_level("high", 10, "node2", "wrong"),
+       test::fencing_level("valid", 9, "", "pdu1, pdu2,").with({{"target-pattern", "2$"}})});
+  EXPECT_THAT(read({}, {}, {topology}, "node2").levels, ElementsAre(Level{9, {"pdu1", "pdu2"}}));
+}
+
+TEST(FencingConfigs, OtherResourcesOfALargeCibDoNotChangeTheResult) {
+  test::Elements resources{device_resource("ipmi2"), device_resource("pdu")};
+  const test::Elements constraints{test::location("l", "pdu", "node1", "-INFINITY")};
+  const FencingConfig small = read(resources, constraints, {}, "node2");
+  for (std::size_t number = 0; number < cib::kLargeCib; ++number) {
+    resources.push_back(test::primitive("service" + std::to_string(number)));
+  }
+  EXPECT_EQ(read(resources, constraints, {}, "node2").devices, small.devices);
 }
 
 }  // namespace

@@ -53,5 +53,30 @@ TEST(FencingExcerpt, IsTheWholeCibIfOtherResourcesCanMatter) {
   EXPECT_EQ(excerpt_of(tagged, "node1"), "everything");
 }
 
+TEST(FencingExcerpt, HasEachResourceThatMayBeOrContainADevice) {
+  const test::Cib cib{
+      .nodes = test::nodes(1),
+      .resources = {test::group("both",
+                                {test::primitive("IP"), test::primitive("bmc", "stonith:x")}),
+                    test::primitive("disks").meta({{"provides", "unfencing"}}),
+                    test::Element("template", {{"id", "base"}, {"class", "stonith"}}),
+                    test::Element("primitive", {{"id", "pdu"}, {"template", "base"}}),
+                    test::primitive("Web").params({{"port", "80"}})},
+      .constraints = {test::Element("rsc_location", {{"id", "pattern"}, {"rsc-pattern", "."}})}};
+  EXPECT_EQ(excerpt_of(cib, "node1"), "IP bmc disks node1 pattern pdu");
+}
+
+TEST(FencingExcerpt, IsTheWholeCibIfADeviceRefersToAnotherElement) {
+  test::Cib shared = cluster();
+  shared.resources[0] =
+      shared.resources[0].add({test::Element("meta_attributes", {{"id-ref", "m"}})});
+  EXPECT_EQ(excerpt_of(shared, "node1"), "everything");
+  test::Cib in_set = cluster();
+  const test::Element set("resource_set", {{"id", "set"}},
+                          {test::Element("resource_ref", {{"id", "bmc"}})});
+  in_set.constraints = {test::Element("rsc_location", {{"id", "place"}}, {set})};
+  EXPECT_EQ(excerpt_of(in_set, "node1"), "everything");
+}
+
 }  // namespace
 }  // namespace mainstay::fencing

@@ -19,10 +19,10 @@ const RingId kNext{1, 8};
 class ScriptedLink final : public Link {
  public:
   Process self() const override { return kUs; }
-  Result<Sent> join() override { return Sent::sent; }
+  Result<Sent> join() override { return answer; }
   Result<Sent> leave() override { return answer; }
   Result<Sent> send(std::string_view payload) override {
-    if (answer == Sent::sent) {
+    if (answer && *answer == Sent::sent) {
       sent.emplace_back(payload);
     }
     return answer;
@@ -36,15 +36,16 @@ class ScriptedLink final : public Link {
     return event;
   }
   Result<std::vector<QuorumChanged>> take_quorum() override { return std::exchange(quorum, {}); }
-  Result<bool> take_configuration_changed() override { return false; }
-  Result<Configuration> configuration() override {
-    return Configuration{.nodes = {{1, "alpha"}, {2, "beta"}}, .timeout = Duration{5'000}};
-  }
+  Result<bool> take_configuration_changed() override { return has_new_configuration; }
+  Result<Configuration> configuration() override { return configured; }
 
   std::deque<CpgEvent> cpg;
   std::vector<QuorumChanged> quorum;
   std::vector<std::string> sent;
-  Sent answer = Sent::sent;
+  Result<Sent> answer = Sent::sent;
+  bool has_new_configuration = false;
+  Result<Configuration> configured =
+      Configuration{.nodes = {{1, "alpha"}, {2, "beta"}}, .timeout = Duration{5'000}};
 };
 
 class ConnectionTest : public ::testing::Test {
@@ -128,6 +129,58 @@ TEST_F(ConnectionTest, LeavingIsTriedUntilCorosyncTakesIt) {
   link.answer = Link::Sent::sent;
   ASSERT_TRUE(connection.wake(connection.wakes_at().value()));
   EXPECT_TRUE(connection.left());
+}
+
+TEST_F(ConnectionTest, JoiningIsRepeatedWhileCorosyncFormsARing) {
+  ScriptedLink busy;
+  busy.answer = Link::Sent::try_again;
+  Connection joining(busy, {});
+  ASSERT_TRUE(joining.begin(now));
+  const TimePoint first = joining.wakes_at().value();
+  ASSERT_TRUE(joining.wake(now));
+  EXPECT_EQ(joining.wakes_at(), first) << "not due yet";
+  ASSERT_TRUE(joining.wake(first));
+  const TimePoint second = joining.wakes_at().value();
+  EXPECT_GT(second, first);
+  busy.answer = Link::Sent::sent;
+  ASSERT_TRUE(joining.wake(second));
+  EXPECT_EQ(joining.wakes_at(), std::nullopt);
+}
+
+TEST_F(ConnectionTest, ARequestThatCorosyncFailsEndsTheConnection) {
+  const Error lost = fail(Errc::unavailable, "corosync has ended");
+  Connection joining(link, {});
+  link.answer = Link::Sent::try_again;
+  ASSERT_TRUE(joining.begin(now));
+  link.answer = lost;
+  EXPECT_FALSE(joining.wake(joining.wakes_at().value()));
+  EXPECT_FALSE(Connection(link, {}).begin(now));
+  EXPECT_FALSE(connection.send("payload", now));
+  EXPECT_FALSE(connection.leave(now));
+}
+
+TEST_F(ConnectionTest, AnUnreadableConfigurationEndsTheConnection) {
+  link.configured = fail(Errc::unavailable, "corosync has ended");
+  EXPECT_TRUE(connection.read_configuration()) << "it has not changed";
+  link.has_new_configuration = true;
+  EXPECT_FALSE(connection.read_configuration());
+  EXPECT_FALSE(Connection(link, {}).begin(now));
+}
+
+TEST_F(ConnectionTest, ALeavingDaemonReceivesNoFurtherMessageOrView) {
+  ASSERT_TRUE(connection.leave(now));
+  link.cpg = {Message{2, "late"}, GroupChanged{.members = {kUs, {2, 200}}, .joined = {{2, 200}}},
+              GroupChanged{.members = {{2, 200}}, .joined = {}}, Message{2, "later"}};
+  EXPECT_TRUE(connection.read_cpg(now));
+  EXPECT_EQ(reported, std::vector<std::string>{"view 4"});
+}
+
+TEST_F(ConnectionTest, AWaitForQuorumDoesNotDelayAPayload) {
+  link.cpg = {RingChanged{kNext, {1, 2}}};
+  ASSERT_TRUE(connection.read_cpg(now));
+  link.answer = Link::Sent::try_again;
+  ASSERT_TRUE(connection.send("payload", now));
+  EXPECT_LT(connection.wakes_at().value(), now + Duration{1'000});
 }
 
 }  // namespace
