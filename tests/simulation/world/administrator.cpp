@@ -319,8 +319,12 @@ bool Administrator::repair() {
   } else if (all_joined && !undo_.empty()) {
     insist(Args(*undo_.begin()));
   }
-  return all_joined && are_remotes_up && undo_.empty() && !is_busy() && !owes_refresh_ &&
-         !world_.failures.needs_cleanup();
+  // 0.1.0 shuts down for its upgrade, and remains a member while a stop is blocked.
+  const bool is_upgrading = std::ranges::any_of(world_.nodes, [](const Node& node) {
+    return node.daemon && node.daemon->level() != node.level;
+  });
+  return all_joined && are_remotes_up && !is_upgrading && undo_.empty() && !is_busy() &&
+         !owes_refresh_ && !world_.failures.needs_cleanup();
 }
 
 }  // namespace mainstay::simulation
