@@ -161,6 +161,12 @@ Waits for_departures(const Draft& draft) {
     return found != leaving.end() && action.inputs.empty() &&
            draft[found->second.front()].task == Task::do_shutdown;
   }));
+  // An unmanaged container keeps running, but the connection to it ends with its host.
+  for (const auto& [guest, host] : draft.situation().hosts) {
+    if (const auto found = leaving.find(host); found != leaving.end()) {
+      append(leaving[guest], found->second);
+    }
+  }
   Waits waits;
   add_waits(waits, leaving, by_node(draft, unfinished), "a node leaves only after its actions");
   add_waits(waits, unfenced, by_node(draft, draft.unfinished(is_change)),

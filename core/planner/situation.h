@@ -58,6 +58,8 @@ struct Situation {
   std::set<std::string> restarted{};
   /// The guests whose connection cannot start until their container restarts.
   std::set<std::string> lost_guests{};
+  /// The cluster node that runs the container, by active guest or replica.
+  std::map<std::string, std::string> hosts{};
   std::vector<UnseenHost> unseen_hosts{};
   /// A cluster node was lost, and its remote nodes are neither connected nor fenced yet.
   bool has_uncertain_remotes = false;

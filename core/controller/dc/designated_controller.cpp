@@ -515,6 +515,11 @@ planner::Situation DesignatedController::situation(bool alone) {
       known.restarted.insert(member.name);
     }
   }
+  for (const auto& [name, remote] : node_.remotes().all()) {
+    if (remote.is_active() && node_.nodes().find(remote.host) != nullptr) {
+      known.hosts[name] = remote.host;
+    }
+  }
   // The replica would drop the actions for these nodes again, until their state changes.
   std::erase_if(own.dropped_in, [this](const auto& entry) {
     const RemoteNode* remote = node_.remotes().find(entry.first);
