@@ -9,6 +9,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib/history.h"
+#include "core/cib/node_state.h"
 #include "core/cib/query.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -217,8 +218,11 @@ void keep_role(Document& document, const std::string& node, const std::string& r
 std::set<std::string> resources_found_active(const Document& document) {
   std::set<std::string> found;
   for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
+    // A new cluster renews the histories of its members, but keeps those of offline nodes.
+    const bool may_be_inherited = is_offline(state);
     for (const pugi::xml_node& history : lrm_resources_of(state)) {
-      if (may_be_active(history) && value_of(last_action_of(history), "operation") != "start") {
+      if (may_be_active(history) &&
+          (may_be_inherited || value_of(last_action_of(history), "operation") != "start")) {
         found.emplace(value_of(history, "id"));
       }
     }

@@ -65,7 +65,7 @@ void mark_refreshed(Document& document, const std::vector<ActiveResource>& resou
 /// Call it before a reload is recorded. Its entry counts as a start and replaces that of the
 /// promotion, so the instance would seem unpromoted.
 void keep_role(Document& document, const std::string& node, const std::string& resource);
-/// The resources that may be active on a node on which their last action is not a start.
+/// The resources that may be active on an offline node, or where their last action is no start.
 std::set<std::string> resources_found_active(const Document& document);
 /// Makes the scheduler treat the marked resources as active. Only for a copy that is used for one
 /// plan.

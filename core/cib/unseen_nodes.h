@@ -17,8 +17,8 @@ struct UnseenNode {
 };
 
 /// The remote nodes, guests and bundle replicas for which is_remote_unseen() holds. A guest or a
-/// replica counts only if its container may be active, and the last action of that container is not
-/// a start.
+/// replica counts only if its container is among resources_found_active(), because a container that
+/// this cluster has just started runs nothing.
 std::vector<UnseenNode> unseen_nodes(const Document& document);
 
 /// The containers of the guests that the cluster is using.

@@ -447,15 +447,19 @@ void RemoteNodes::forget(const std::string& name) {
   all_.erase(name);
 }
 
-/// Another cluster may have used them since.
-void RemoteNodes::forget_all() {
-  while (!all_.empty()) {
-    const std::string name = all_.begin()->first;
-    cib::forget_resource(cib_.document(), "", name);
-    forget(name);
+/// Another cluster may have used them since. The history of a stopped host's guest is as current as
+/// that of the host, and no probe can replace it before the host returns.
+void RemoteNodes::forget_all(const std::set<std::string>& stopped_hosts) {
+  for (const auto& [name, node] : std::map(all_)) {
+    if (node.container.empty() || !stopped_hosts.contains(node.host)) {
+      cib::forget_resource(cib_.document(), "", name);
+      forget(name);
+    }
   }
   inherited_.clear();
-  connections_.reset();
+  if (all_.empty()) {
+    connections_.reset();
+  }
 }
 
 void RemoteNodes::forget_if_unconfigured(const std::string& name) {

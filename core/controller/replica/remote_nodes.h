@@ -82,7 +82,8 @@ class RemoteNodes {
   void learn_of_idle(const std::map<std::string, std::string>& nodes);
   /// They return when their node connects, unless it has rebooted or was fenced.
   void learn_of_failures(const RemoteFailures& failures);
-  void forget_all();
+  /// Keeps only the guests of these hosts.
+  void forget_all(const std::set<std::string>& stopped_hosts);
 
   // The CIB
   /// The configuration has changed. `are_new_ones_clean`: added nodes have never run anything.

@@ -199,7 +199,13 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
                     const std::map<std::uint32_t, std::vector<std::string>>& started) {
   const bool is_new_cluster = nodes().seniority().empty() && nodes().lost().empty();
   if (is_new_cluster || !controller::supports(level, Feature::remote_nodes)) {
-    parts_->remotes.forget_all();
+    std::set<std::string> stopped_hosts;
+    for (const std::uint32_t id : nodes().down()) {
+      if (controller::supports(level, Feature::kept_guests) && !joiners.contains(id)) {
+        stopped_hosts.insert(cib::name_of_node(document(), id));
+      }
+    }
+    parts_->remotes.forget_all(stopped_hosts);
   }
   change_level(level);
   parts_->configurations.set_accepted(accepted);

@@ -58,6 +58,7 @@ enum class Feature {
   lasting_refresh,      ///< the mark of a refresh records whether the resource was unmanaged
   retried_guests,       ///< a guest whose connection fails to start is not lost
   unanswered_actions,   ///< a failure for lack of a result ends when its remote node returns
+  kept_guests,          ///< a new cluster remembers the guests that a stopped node has left running
 };
 
 constexpr int level_of(Feature feature) {
@@ -108,6 +109,7 @@ constexpr int level_of(Feature feature) {
     case Feature::lasting_refresh:
     case Feature::retried_guests:
     case Feature::unanswered_actions:
+    case Feature::kept_guests:
       return 5;
   }
   return kLevel;
