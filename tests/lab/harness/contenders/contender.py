@@ -9,7 +9,8 @@ from ..postgresql_servers import PostgresqlServers
 from ..process import poll
 
 TIMEOUT_S = 180
-REPLICAS = "SELECT sync_state FROM pg_stat_replication WHERE state = 'streaming'"
+# A demoted server can list its former replica until wal_sender_timeout.
+REPLICAS = "SELECT sync_state FROM pg_stat_replication WHERE state = 'streaming' AND NOT pg_is_in_recovery()"
 
 
 class Contender(abc.ABC):
