@@ -38,8 +38,11 @@ struct Services {
   std::size_t disabled = 0;
   Strings down;
   Strings not_promoted;
+  Strings left_behind;
   Strings unmanaged;
   Strings stopped_devices;
+
+  std::size_t unavailable() const { return down.size() + not_promoted.size() + left_behind.size(); }
 };
 
 Services services_of(const ResourceTree& tree) {
@@ -52,7 +55,9 @@ Services services_of(const ResourceTree& tree) {
       continue;
     }
     ++(unit->is_enabled && unit->state != RunState::disabled ? services.wanted : services.disabled);
-    if (unit->is_down) {
+    if (unit->is_left_behind) {
+      services.left_behind.push_back(unit->id);
+    } else if (unit->is_down) {
       (unit->state == RunState::not_promoted ? services.not_promoted : services.down)
           .push_back(unit->id);
     } else if (!unit->is_managed && unit->is_enabled) {
@@ -66,7 +71,8 @@ std::string services_text(const Services& services) {
   const std::string disabled =
       services.disabled == 0 ? "" : formatted(", {} disabled", services.disabled);
   const std::string outages =
-      statement(services.down, "down") + statement(services.not_promoted, "not promoted");
+      statement(services.down, "down") + statement(services.not_promoted, "not promoted") +
+      statement(services.left_behind, "in an unknown state on an offline node");
   if (!outages.empty()) {
     return outages.substr(1);
   }
@@ -262,7 +268,7 @@ HealthSummary health_summary(const StatusView& view) {
   const Services services = services_of(resource_tree(view.state));
   Strings missing;
   const std::string hosts = hosts_text(view, missing);
-  const bool down = !services.down.empty() || !services.not_promoted.empty();
+  const bool down = services.unavailable() > 0;
   const bool no_quorum =
       !view.cluster.view.quorate && view.state.options.quorum_policy != model::QuorumPolicy::ignore;
   if (no_quorum && !missing.empty() && down) {
@@ -301,8 +307,7 @@ std::string performance_data(const StatusView& view) {
       "nodes_online={};;;0;{} resources_down={};;;0;{} failed_actions={};;;0 "
       "resources_degraded={};;;0;{}",
       std::ranges::count_if(view.state.nodes, is_reachable), view.state.nodes.size(),
-      services.down.size() + services.not_promoted.size(), services.wanted,
-      view.state.failed_operations.size(),
+      services.unavailable(), services.wanted, view.state.failed_operations.size(),
       forecast::services_in(view.health, forecast::Condition::degraded).size(), services.wanted);
 }
 

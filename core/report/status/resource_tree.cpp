@@ -113,6 +113,14 @@ void assess_collective(const ClusterState& state, const ResourceTree& tree, Reso
   entry.is_down = entry.is_down || lacks_promotion;
 }
 
+bool is_left_behind(const ClusterState& state, const ResourceEntry& entry) {
+  const auto awaits_fencing = [&](const model::NodeState& node) {
+    return node.unclean && std::ranges::contains(entry.nodes, node.name);
+  };
+  return entry.is_down && entry.state == RunState::unknown &&
+         std::ranges::none_of(state.nodes, awaits_fencing);
+}
+
 }  // namespace
 
 RunState state_of_instance(const ClusterState& state, const Resource& instance) {
@@ -209,6 +217,7 @@ ResourceTree resource_tree(const ClusterState& state) {
     } else {
       assess_collective(state, tree, entry);
     }
+    entry.is_left_behind = is_left_behind(state, entry);
   }
   return tree;
 }

@@ -21,7 +21,7 @@ enum class RunState : std::uint8_t {
   not_promoted,  ///< a promotable clone that runs without a promoted instance
   failed,
   blocked,
-  unknown,  ///< last seen on a node that is lost and not yet fenced
+  unknown,  ///< last seen on a node that is offline and not fenced
 };
 
 /// "started", "partially started", "not promoted", …
@@ -46,6 +46,8 @@ struct ResourceEntry {
   bool is_removed = false;
   /// It is enabled, but no instance works, a member is down, or no instance is promoted.
   bool is_down = false;
+  /// A node has shut down without stopping it. It counts as down, but it may still run.
+  bool is_left_behind = false;
 };
 
 struct ResourceTree {

@@ -178,14 +178,21 @@ Strings nodes_lost_by_failure(const StatusView& view, const ResourceTree& tree, 
   return {names.begin(), names.end()};
 }
 
+const char* outage_text(const ResourceEntry& entry) {
+  if (entry.is_left_behind) {
+    return "in an unknown state";
+  }
+  const bool is_plain = entry.state == RunState::stopped || entry.state == RunState::failed ||
+                        entry.state == RunState::unknown;
+  return is_plain ? "down" : run_state_text(entry.state);
+}
+
 void add_resource_rows(const StatusView& view, const ResourceTree& tree, ProblemRows& rows) {
   std::map<int, Strings> failures = failures_by_entry(view, tree);
   for (const auto& [index, cause] : root_causes(view, tree)) {
     const ResourceEntry& entry = tree.at(index);
-    const bool is_plain = entry.state == RunState::stopped || entry.state == RunState::failed ||
-                          entry.state == RunState::unknown;
     ProblemRow row{.severity = entry.is_device ? "warning" : "critical",
-                   .title = entry.id + " is " + (is_plain ? "down" : run_state_text(entry.state)),
+                   .title = entry.id + " is " + outage_text(entry),
                    .details = {cause.text},
                    .resource = entry.id,
                    .is_cause = true};

@@ -119,6 +119,29 @@ TEST(Verdict, TakesNothingForDownThatMayRunWhereThisHostCannotLook) {
             "partition is unknown.");
 }
 
+/// A was last seen on node2.
+StatusView view_without_node2(const test::Element& resource, const test::NodeMembership& node2) {
+  const test::Element left = test::node_state(2, node2).history(
+      test::primitive("A"), {{.id = "A_last_0", .task = "start", .call = 5}});
+  test::Cib cib = test::two_nodes({resource, test::primitive("F", "stonith:fence_ipmilan")}, {},
+                                  {test::node_state(1), left});
+  cib.properties = {};
+  return *make_status_view(cib.document(), Cluster().status, LocalTime{});
+}
+
+TEST(Verdict, DoesNotCallAResourceDownThatAStoppedNodeHasLeftRunning) {
+  const test::Element a = test::primitive("A").meta({{"is-managed", "false"}});
+  const StatusView view = view_without_node2(a, test::kShutDown);
+  EXPECT_EQ(health_line(health_summary(view)),
+            "CRITICAL - A is in an unknown state on an offline node. 1 of 2 nodes online; node2 is "
+            "offline.");
+  EXPECT_THAT(performance_data(view), HasSubstr("resources_down=1;"));
+  EXPECT_THAT(health_summary(view_without_node2(test::clone("C", a), test::kShutDown)).text,
+              HasSubstr("C is in an unknown state"));
+  EXPECT_THAT(health_summary(view_without_node2(test::primitive("A"), test::kLost)).text,
+              HasSubstr("A is down."));
+}
+
 /// A runs on node1.
 std::string line_with(const test::Elements& resources, const test::NvPairs& of_node2 = {}) {
   test::Cib cib =
