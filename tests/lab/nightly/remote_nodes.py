@@ -251,3 +251,42 @@ def test_guest_node(lab, cluster):
     cluster.shows(*ON_FAR, f"vm.*Started (?!{host})", timeout=150)
     assert (host, "off") in lab.bmcs.switched
     assert not lab.owners.doubles(begin)
+
+
+@pytest.mark.parametrize("node_count", [3])
+def test_guest_left_on_a_stopped_node(lab, cluster):
+    for line in (f"resource create vm ocf:lab:Machine {lab.bmcs.parameters(FAR)} --disabled",
+                 "constraint location vm prefers node2=100",
+                 "resource enable vm --wait",
+                 f"cluster node add-guest {FAR} vm --wait",
+                 f"resource create VIP IPaddr2 ip={VIP} cidr_netmask=24 --disabled",
+                 f"constraint location VIP prefers {FAR}=100",
+                 "resource enable VIP",
+                 "resource create unit systemd:idle",
+                 f"constraint location unit avoids {FAR} node2"):
+        cluster.cli(line)
+    cluster.shows(ON_FAR[0], "vm.*Started node2", "Health: OK")
+    lab.owners.start(VIP)
+    begin = time.monotonic()
+
+    cluster.chapter("A node shuts down, and its unmanaged machine keeps running")
+    cluster.cli("resource unmanage vm")
+    cluster.cli("cluster stop node2")
+    cluster.shows("vm.* in an unknown state", reject=" down\\.")
+
+    cluster.chapter("The other nodes form a new cluster, which does not start the guest's address")
+    lab.network.set_cables("node1", "down", ("eth0",))
+    for node in ("node1", "node3"):
+        cluster.type(node, "systemctl kill -s KILL corosync")
+    for node in ("node1", "node3"):
+        cluster.type_until(node, "! systemctl is-active idle && mainstay status", expect="WITHOUT quorum")
+    lab.network.set_cables("node1", "up", ("eth0",))
+    cluster.shows(r"\* Online: \[ node1 node3 \]", "unit.*Started node", reject=ELSEWHERE[0])
+    cluster.type(FAR, "ip address", expect=VIP)
+
+    cluster.chapter("The node returns")
+    cluster.cli("cluster start node2 --wait")
+    cluster.cli("resource manage vm")
+    cluster.shows(ON_FAR[0], "Health: OK")
+    assert not lab.owners.doubles(begin)
+    assert not lab.bmcs.switched
