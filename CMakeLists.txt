@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 cmake_minimum_required(VERSION 4.4)
-project(mainstay VERSION 0.5.0 LANGUAGES CXX DESCRIPTION "High-availability cluster resource manager")
+project(mainstay VERSION 0.6.0 LANGUAGES CXX DESCRIPTION "High-availability cluster resource manager")
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

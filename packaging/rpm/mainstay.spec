@@ -33,7 +33,7 @@
 %global selinux_relabel if selinuxenabled; then load_policy && restorecon -iR %{_sbindir}/mainstayd %{_sbindir}/mainstay-remoted %{_unitdir}/mainstayd.service %{_unitdir}/mainstay-remoted.service /var/lib/mainstay /run/mainstay; fi
 
 Name:           mainstay
-Version:        0.5.0
+Version:        0.6.0
 Release:        1%{?dist}
 Summary:        High-availability cluster resource manager
 License:        Apache-2.0
@@ -445,6 +445,8 @@ fi
 %{_mandir}/man8/pcs*.8*
 
 %changelog
+* Sat Jan 09 2027 mainstay maintainers <maintainers@mainstay.invalid> - 0.6.0-1
+- Supports a rolling upgrade from 0.5.0. Upgrade an older cluster through 0.5.0, or stop it on all nodes first.
 * Fri Jan 01 2027 mainstay maintainers <maintainers@mainstay.invalid> - 0.5.0-1
 - Native agent ocf:mainstay:postgresql, and the property self-healing. Recovers from outages of links and devices without a cleanup.
 - The fast profile sets corosync's ping timers. Run `cluster profile fast` again.
