@@ -20,7 +20,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 # What is linked many times a day is linked fast, where there is such a linker.
 find_program(MAINSTAY_LLD ld.lld)
-if(MAINSTAY_LLD AND (MAINSTAY_DEMO OR NOT CMAKE_BUILD_TYPE STREQUAL "Release"))
+if(MAINSTAY_LLD AND (MAINSTAY_QUICK OR NOT CMAKE_BUILD_TYPE STREQUAL "Release"))
   set(CMAKE_LINKER_TYPE LLD)
 endif()
 if(MAINSTAY_DEMO)
@@ -44,7 +44,7 @@ if(MAINSTAY_FUZZ)
 endif()
 
 # Of the libraries that it carries a program keeps what it calls: `mainstay` is a quarter smaller, and starts faster.
-if(NOT MAINSTAY_SANITIZE AND NOT MAINSTAY_FUZZ AND NOT MAINSTAY_DEMO)
+if(NOT MAINSTAY_SANITIZE AND NOT MAINSTAY_FUZZ AND NOT MAINSTAY_QUICK)
   add_compile_options(-ffunction-sections -fdata-sections)
   add_link_options(-Wl,--gc-sections)
 endif()
@@ -55,21 +55,29 @@ function(mainstay_compile_together target)
     UNITY_BUILD ${MAINSTAY_COMPILE_TOGETHER} UNITY_BUILD_BATCH_SIZE ${MAINSTAY_SOURCES_TOGETHER})
 endfunction()
 
+# mainstay_precompile(<target> <header>...): the target precompiles these headers. With clang, it adds the large ones of the libraries.
+function(mainstay_precompile target)
+  target_precompile_headers(${target} PRIVATE ${ARGN})
+  # clang loads only the declarations that a source uses, so large headers cost the other sources nothing.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    target_precompile_headers(${target} PRIVATE <deque> <filesystem> <fstream> <sstream> <boost/asio/io_context.hpp>
+      <boost/asio/local/stream_protocol.hpp> <boost/asio/posix/stream_descriptor.hpp> <boost/asio/steady_timer.hpp>
+      <nlohmann/json.hpp> <pugixml.hpp>)
+    if(MAINSTAY_QUICK)
+      target_precompile_headers(${target} PRIVATE ${CMAKE_SOURCE_DIR}/cmake/common_templates.h)
+      target_include_directories(${target} PRIVATE ${CMAKE_SOURCE_DIR})
+    endif()
+  endif()
+endfunction()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  add_compile_options("SHELL:-Xclang -fno-pch-timestamp") # Otherwise ccache could not reuse precompiled headers.
+endif()
+
 # What nearly every source reads of the standard library is compiled once for all folders; lint compiles each source without it.
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/headers.cpp CONTENT "// Nothing but the precompiled headers.\n")
 add_library(mainstay_headers OBJECT ${CMAKE_BINARY_DIR}/headers.cpp)
-target_precompile_headers(mainstay_headers PRIVATE <algorithm> <array> <chrono> <cstdint> <expected> <functional> <map> <memory>
+mainstay_precompile(mainstay_headers <algorithm> <array> <chrono> <cstdint> <expected> <functional> <map> <memory>
   <optional> <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
-# clang loads only the declarations that a source uses, so large headers cost the other sources nothing.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  target_precompile_headers(mainstay_headers PRIVATE <deque> <filesystem> <fstream> <sstream> <boost/asio/io_context.hpp>
-    <boost/asio/local/stream_protocol.hpp> <boost/asio/posix/stream_descriptor.hpp> <boost/asio/steady_timer.hpp>
-    <nlohmann/json.hpp> <pugixml.hpp>)
-  if(MAINSTAY_DEMO)
-    target_precompile_headers(mainstay_headers PRIVATE ${CMAKE_CURRENT_LIST_DIR}/common_templates.h)
-    target_include_directories(mainstay_headers PRIVATE ${CMAKE_SOURCE_DIR})
-  endif()
-endif()
 
 # CMake warns about each target that reuses precompiled headers while they are disabled.
 function(mainstay_reuse_headers target source)
@@ -110,7 +118,7 @@ endfunction()
 # mainstay_optimize_for_size(<target>): for code that runs once for a command and mostly waits. It compiles in two thirds of the
 # time. With the sanitizers, it is not optimized at all. The precompiled headers fit neither option.
 function(mainstay_optimize_for_size target)
-  if(MAINSTAY_SANITIZE OR (CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT MAINSTAY_DEMO))
+  if(MAINSTAY_SANITIZE OR (CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT MAINSTAY_QUICK))
     target_compile_options(${target} PRIVATE $<IF:$<BOOL:${MAINSTAY_SANITIZE}>,-O0,-Os>)
     set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
   endif()
@@ -222,13 +230,9 @@ endfunction()
 # One GoogleTest program. LABEL, TIMEOUT and COST are for mainstay_describe_tests.
 # ALONE: those of the sources that cannot be compiled with the others, because they define the same names.
 # SHARDS divides the cases of a program that mostly waits among the tests <name>_1, <name>_2, ..., which run in parallel.
-# LONG: only ./test --long runs it.
 function(mainstay_test name)
-  cmake_parse_arguments(arg "LONG" "LABEL;TIMEOUT;COST;SHARDS" "SOURCES;ALONE;DEPENDS" ${ARGN})
+  cmake_parse_arguments(arg "" "LABEL;TIMEOUT;COST;SHARDS" "SOURCES;ALONE;DEPENDS" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
-  if(arg_LABEL STREQUAL "unit")
-    set_property(GLOBAL APPEND PROPERTY MAINSTAY_UNIT_TESTS ${name})
-  endif()
   target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE ${arg_DEPENDS} mainstay_test_support GTest::gmock GTest::gtest_main)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
@@ -248,9 +252,6 @@ function(mainstay_test name)
     set(tests ${name})
   endif()
   mainstay_describe_tests(${tests} LABEL ${arg_LABEL} TIMEOUT ${arg_TIMEOUT} COST ${arg_COST})
-  if(arg_LONG)
-    set_property(TEST ${tests} APPEND PROPERTY LABELS long)
-  endif()
 endfunction()
 
 # mainstay_long_test(<name> [GATE] [LABELS ...] [WEIGHT n] [TIMEOUT seconds] [SEEDS minutes step] COMMAND ...)

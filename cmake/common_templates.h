@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Part of the precompiled headers of the demo's build. Nothing calls these functions. They make
+// Part of the precompiled headers of the quick builds. Nothing calls these functions. They make
 // clang instantiate once the templates that nearly every directory uses.
 #pragma once
 

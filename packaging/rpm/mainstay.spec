@@ -203,7 +203,7 @@ ln -s mainstayd.8 %{buildroot}%{_mandir}/man8/pcsd.8
 %if %{with check}
 %check
 %cmake_build --target tests-of-package
-ctest --test-dir %{__cmake_builddir} --output-on-failure %{?_smp_mflags} -R "^($(cat %{__cmake_builddir}/tests-of/package))\$"
+ctest --test-dir %{__cmake_builddir} --output-on-failure %{?_smp_mflags} -L '^package$'
 %endif
 
 %post

@@ -12,7 +12,10 @@ target_include_directories(schedule-times PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(schedule-times PRIVATE mainstay_scheduler PkgConfig::pugixml)
 set_target_properties(schedule-times PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
-find_package(benchmark REQUIRED)
+find_package(benchmark QUIET)
+if(NOT benchmark_FOUND)
+  return()
+endif()
 
 # As tests the benchmarks run just long enough to show that they work; for figures run them by hand.
 function(mainstay_benchmark name)

@@ -28,13 +28,13 @@ add_subdirectory(gate)
 
 # Plugins that others write, built outside of the tree against what is installed for them.
 add_test(NAME component_agent_package
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_package_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_package_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_agent_conformance
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_conformance_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_conformance_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_tutorial
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/tutorial_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/tutorial_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_ocf_executable
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/ocf_executable_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/ocf_executable_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_manual
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_SOURCE_DIR}/docs/man
     $<TARGET_FILE:mainstay> $<TARGET_FILE:mainstayd>)
@@ -42,27 +42,29 @@ add_test(NAME component_log_reference COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURR
 add_test(NAME component_message_reference
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/message_reference_test.py)
 add_test(NAME component_agent_reference
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_reference_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_reference_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_api_reference
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/api_reference_test.py ${CMAKE_BINARY_DIR})
-add_test(NAME component_interface COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/interface_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/api_reference_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
+add_test(NAME component_interface COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/interface_test.py ${CMAKE_BINARY_DIR}
+  BUILD_DEPENDS product)
 add_test(NAME component_placement_guide
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/placement_guide_test.py $<TARGET_FILE:mainstay>)
 add_test(NAME component_config_file
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR} Commands)
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR} Commands BUILD_DEPENDS product)
 add_test(NAME component_remote_daemon
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/remote_daemon_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/remote_daemon_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_durable_writes
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/durable_writes_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/durable_writes_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_corosync_conf
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 mainstay_long_test(night_corosync_conf WEIGHT 2 SEEDS 10 100
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR} 100 {seed})
-add_test(NAME component_slow_bmc COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/slow_bmc_test.py ${CMAKE_BINARY_DIR})
+add_test(NAME component_slow_bmc COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/slow_bmc_test.py ${CMAKE_BINARY_DIR}
+  BUILD_DEPENDS product)
 add_test(NAME component_redfish_certificate
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/redfish_certificate_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/redfish_certificate_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_read_errors
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/read_errors_test.py ${CMAKE_BINARY_DIR})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/read_errors_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 mainstay_long_test(night_config_examples WEIGHT 2
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR} Examples)
 add_test(NAME component_test_runner COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_runner_test.py)
@@ -86,8 +88,12 @@ mainstay_test(component_systemd LABEL component TIMEOUT 300 SOURCES systemd_test
               DEPENDS mainstay_agent ${CMAKE_DL_LIBS})
 add_dependencies(component_systemd mainstay_plugin_systemd mainstay_plugin_apache)
 
+# The only test of ./test that runs the real programs.
+add_test(NAME component_standalone COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/standalone_test.py ${CMAKE_BINARY_DIR}
+  BUILD_DEPENDS mainstay mainstayd mainstay-agent-host mainstay-cib-writer mainstay_plugin_dummy)
+mainstay_describe_tests(component_standalone LABEL component)
+
 # What ./demo runs where it cannot boot hosts.
-add_test(NAME component_standalone_demo COMMAND ${CMAKE_SOURCE_DIR}/tests/lab/standalone-demo ${CMAKE_BINARY_DIR})
+add_test(NAME component_standalone_demo COMMAND ${CMAKE_SOURCE_DIR}/tests/lab/standalone-demo ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 mainstay_describe_tests(component_standalone_demo LABEL component TIMEOUT 300)
-set_property(TEST component_agent_package component_tutorial APPEND PROPERTY LABELS long)
 set_property(TEST component_manual component_standalone_demo APPEND PROPERTY LABELS docs)

@@ -20,9 +20,10 @@ add_test(NAME component_differential_stories
           --older $<TARGET_FILE:simulate-as-2.1> --change ${CMAKE_SOURCE_DIR}/tests/scheduler
           --seed 0 --count ${changed_stories} --shrink 1 --out ${CMAKE_CURRENT_BINARY_DIR}/smallest)
 add_test(NAME component_crm_mon
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_mon.py --tool ${CMAKE_BINARY_DIR}/crm/crm_mon --seed 1 --count ${shown_cibs})
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_mon.py --tool ${CMAKE_BINARY_DIR}/crm/crm_mon --seed 1 --count ${shown_cibs}
+  BUILD_DEPENDS mainstay)
 add_test(NAME component_crm_tools
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_tools.py --tools ${CMAKE_BINARY_DIR}/crm)
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_tools.py --tools ${CMAKE_BINARY_DIR}/crm BUILD_DEPENDS mainstay)
 add_test(NAME component_properties COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/properties.py $<TARGET_FILE:mainstay>)
 mainstay_describe_tests(component_crm_mon component_crm_tools component_properties LABEL component TIMEOUT 300)
 mainstay_describe_tests(component_differential component_differential_stories LABEL component TIMEOUT 600)

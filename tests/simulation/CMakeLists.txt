@@ -20,8 +20,12 @@ target_link_libraries(simulation_generated PRIVATE
   mainstay_scenarios mainstay_crm_tools mainstay_controller mainstay_executor mainstay_remote PkgConfig::pugixml)
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 mainstay_compile_together(simulation_generated)
-# Otherwise the linker would also give the product's libraries unoptimized copies of all inline functions.
-if(CMAKE_BUILD_TYPE STREQUAL "Release" OR MAINSTAY_SANITIZE)
+if(MAINSTAY_QUICK)
+  target_compile_options(simulation_generated PRIVATE -fPIC) # The precompiled headers require the options of the libraries.
+  mainstay_reuse_headers(mainstay_scenarios mainstay_headers)
+  mainstay_reuse_headers(simulation_generated mainstay_headers)
+elseif(CMAKE_BUILD_TYPE STREQUAL "Release" OR MAINSTAY_SANITIZE)
+  # Otherwise the linker would also give the product's libraries unoptimized copies of all inline functions.
   target_compile_options(mainstay_scenarios PRIVATE -O1)
   target_compile_options(simulation_generated PRIVATE -O1)
 endif()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-mainstay_test(component_parity LABEL component LONG TIMEOUT 600 COST 120 SHARDS 4
+mainstay_test(component_parity LABEL component TIMEOUT 600 COST 120 SHARDS 4
   SOURCES parity.cpp hosted.cpp apache_cases.cpp dummy_cases.cpp filesystem_cases.cpp filesystem_helper_cases.cpp ping_cases.cpp ipaddr2_cases.cpp route_cases.cpp
           clustermon_cases.cpp ethmonitor_cases.cpp node_attribute_cases.cpp symlink_cases.cpp portblock_cases.cpp process_cases.cpp
   ALONE apache_cases.cpp filesystem_cases.cpp filesystem_helper_cases.cpp ping_cases.cpp
