@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/base/format.h"
+#include "core/base/text.h"
 
 namespace mainstay::agent {
 

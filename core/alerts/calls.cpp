@@ -11,6 +11,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/time.h"
 #include "core/cib/duration.h"
 #include "core/cib/value_kind.h"
 #include "core/model/operation_codes.h"
@@ -189,10 +190,7 @@ std::string timestamp(const std::string& format, WallTime when) {
     pattern += format.substr(at, end - at);
     at = end;
   }
-  const std::time_t time = seconds.time_since_epoch().count();
-  std::tm parts{};
-  ::localtime_r(&time, &parts);
-  return date_text(parts, pattern.c_str());
+  return date_text(seconds, Zone::local, pattern.c_str());
 }
 
 std::vector<Call> calls_for(const cib::Document& cib, const model::ClusterEvent& event,

@@ -3,14 +3,11 @@ find_package(CLI11 REQUIRED)
 mainstay_library(base
   SOURCES audit.cpp child_process.cpp command_line.cpp error.cpp files.cpp format.cpp json.cpp libexec.cpp log.cpp log_line.cpp
           log_outlet.cpp memory.cpp nearest_word.cpp own_program.cpp printable.cpp process.cpp read_file.cpp secrets.cpp
-          harmless_values.cpp script_traits.cpp time.cpp words.cpp
+          harmless_values.cpp script_traits.cpp text.cpp time.cpp words.cpp
           system_files.cpp write_file.cpp xml_escape.cpp)
 target_link_libraries(mainstay_base PUBLIC nlohmann_json::nlohmann_json Boost::headers)
-# Of fmt the declarations only: format.cpp compiles the library.
-target_include_directories(mainstay_base SYSTEM PUBLIC $<TARGET_PROPERTY:fmt::fmt-header-only,INTERFACE_INCLUDE_DIRECTORIES>)
-# clang 20 and later reject the patterns within fmt 10 and 11.0 if they are checked at compile time (fmt issue 4264).
-set_source_files_properties(format.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON
-  COMPILE_DEFINITIONS FMT_CONSTEVAL=)
+# Alone, so that a plugin that only handles text does not carry the rest of the unit.
+set_source_files_properties(format.cpp text.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Alone, so that only programs with a command line of ours carry it.
 set_source_files_properties(command_line.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON
   COMPILE_OPTIONS $<$<NOT:$<BOOL:${MAINSTAY_DEMO}>>:-O1>)

@@ -5,8 +5,8 @@
 #include <array>
 #include <string>
 
-#include "core/base/format.h"
 #include "core/base/secrets.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/format.h"
+#include "core/base/text.h"
 
 namespace mainstay {
 namespace {

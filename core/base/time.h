@@ -5,7 +5,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <ctime>
 #include <string>
 
 namespace mainstay {
@@ -35,8 +34,14 @@ struct LocalTime {
 /// A moment in this machine's zone (TZ or /etc/localtime).
 LocalTime in_local_zone(WallTime when);
 
-/// As strftime writes it, in English: no program here sets a locale.
-std::string date_text(const std::tm& parts, const char* pattern);
+enum class Zone : std::uint8_t { utc, local };
+
+/// A moment as strftime writes it, in English: no program here sets a locale. The default is the
+/// form of ctime.
+std::string date_text(WallTime when, Zone zone, const char* pattern = "%a %b %e %H:%M:%S %Y");
+
+/// ISO 8601 as Pacemaker writes it: "2026-11-24 00:18:15 +01:00", or with "Z" at the offset 0.
+std::string iso_text(const LocalTime& moment);
 
 /// Both readings of one moment.
 struct Now {

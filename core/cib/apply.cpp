@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Document::apply and Document::replace_configuration: all or nothing, counted as Pacemaker counts.
 #include <algorithm>
-#include <ctime>
 #include <iterator>
 #include <utility>
 
 #include "core/base/format.h"
-#include "core/base/unix_time.h"
+#include "core/base/time.h"
 #include "core/cib/document.h"
 #include "core/cib/edit.h"
 #include "core/cib/tree.h"
@@ -17,16 +16,9 @@ namespace {
 
 using Attributes = std::vector<std::pair<std::string, std::string>>;
 
-/// Ctime's form, but UTC and English, so that every copy has the same bytes.
-std::string written_at(WallTime now) {
-  const std::time_t seconds = to_unix_seconds(now);
-  std::tm parts{};
-  gmtime_r(&seconds, &parts);
-  return date_text(parts, "%a %b %e %H:%M:%S %Y");
-}
-
 Attributes origin_attributes(const Origin& origin, WallTime now) {
-  return {{"cib-last-written", written_at(now)},
+  // The date is in UTC, so that every copy has the same bytes.
+  return {{"cib-last-written", date_text(now, Zone::utc)},
           {"update-origin", origin.node},
           {"update-client", origin.client},
           {"update-user", origin.user}};

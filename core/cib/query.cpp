@@ -11,6 +11,7 @@
 
 #include "core/base/check.h"
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/duration.h"
 #include "core/cib/history.h"
 #include "core/cib/options.h"

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib_edit/bans.h"
 
-#include <ctime>
-
 #include <pugixml.hpp>
 
-#include "core/base/unix_time.h"
+#include "core/base/time.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
 #include "core/cib_edit/procedure_marks.h"
@@ -26,13 +24,6 @@ struct Place {
 
 const char* text_of(BannedRole role) {
   return role == BannedRole::promoted ? "Promoted" : "Started";
-}
-
-std::string date_text_of(WallTime time) {
-  const std::time_t seconds = to_unix_seconds(time);
-  std::tm parts{};
-  ::gmtime_r(&seconds, &parts);
-  return date_text(parts, "%Y-%m-%d %H:%M:%SZ");
 }
 
 /// With an end it is a rule, as crm_resource writes it.
@@ -79,9 +70,9 @@ Result<CibChange> place(const cib::Document& cib, const Place& wanted,
           {"value", wanted.node},
           {"type", "string"}});
   append(rule, "date_expression",
-         {{"id", wanted.rule_ids[2]}, {"operation", "lt"}, {"end", date_text_of(*until)}});
+         {{"id", wanted.rule_ids[2]}, {"operation", "lt"}, {"end", iso_text({*until})}});
   create_constraint(change, constraint);
-  change.messages.push_back("Migration will take effect until: " + date_text_of(*until));
+  change.messages.push_back("Migration will take effect until: " + iso_text({*until}));
   return change;
 }
 

@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/number.h"
+#include "core/base/text.h"
 #include "core/cib/duration.h"
 #include "core/cib/query.h"
 #include "core/cib_edit/cib_index.h"

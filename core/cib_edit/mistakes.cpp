@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/base/nearest_word.h"
+#include "core/base/text.h"
 #include "core/cib/options.h"
 #include "core/cib_edit/option_check.h"
 

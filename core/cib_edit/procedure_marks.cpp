@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/base/format.h"
+#include "core/base/text.h"
 
 namespace mainstay::cib_edit {
 

@@ -2,9 +2,8 @@
 #include "core/cib_edit/words.h"
 
 #include <cctype>
-#include <ctime>
 
-#include "core/base/unix_time.h"
+#include "core/base/time.h"
 
 namespace mainstay::cib_edit {
 
@@ -38,12 +37,7 @@ Strings as_sentences(Strings warnings) {
 }
 
 std::string local_time(WallTime time) {
-  const std::time_t seconds = to_unix_seconds(time);
-  std::tm parts{};
-  if (::localtime_r(&seconds, &parts) == nullptr) {
-    return "unknown time";
-  }
-  return date_text(parts, "%a %b %e %H:%M:%S %Y");
+  return date_text(time, Zone::local);
 }
 
 }  // namespace mainstay::cib_edit

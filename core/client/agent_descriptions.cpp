@@ -7,6 +7,7 @@
 #include "core/base/format.h"
 #include "core/base/nearest_word.h"
 #include "core/base/process.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/client/output.h"

@@ -3,8 +3,8 @@
 #include <sys/stat.h>
 
 #include <algorithm>
-#include <ctime>
 
+#include "core/base/unix_time.h"
 #include "core/base/write_file.h"
 #include "core/cib_store/cib_store.h"
 #include "core/client/invocation.h"
@@ -41,10 +41,10 @@ int list_checkpoints(const Invocation& /*invocation*/) {
   std::ranges::reverse(*all);
   for (const cib_store::Generation& each : *all) {
     struct stat file {};
-    std::tm parts{};
-    if (::stat(each.path.c_str(), &file) == 0 && ::localtime_r(&file.st_mtime, &parts) != nullptr) {
-      print(formatted("checkpoint {}: date {}\n", each.number,
-                      date_text(parts, "%Y-%m-%d %H:%M:%S")));
+    if (::stat(each.path.c_str(), &file) == 0) {
+      print(
+          formatted("checkpoint {}: date {}\n", each.number,
+                    date_text(from_unix_seconds(file.st_mtime), Zone::local, "%Y-%m-%d %H:%M:%S")));
     }
   }
   print(all->empty() ? "No checkpoints available\n" : "");

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string_view>
 
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/mistakes.h"
 #include "core/commands/commands.h"

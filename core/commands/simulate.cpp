@@ -5,7 +5,6 @@
 
 #include <array>
 #include <chrono>
-#include <ctime>
 #include <fstream>
 #include <optional>
 #include <ostream>
@@ -15,7 +14,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/format.h"
-#include "core/base/unix_time.h"
+#include "core/base/time.h"
 #include "core/cib/document.h"
 #include "core/client/cib_file.h"
 #include "core/report/plan/graph_xml.h"
@@ -31,13 +30,6 @@
 
 namespace mainstay::cli {
 namespace {
-
-std::string utc_text(WallTime when) {
-  const std::time_t seconds = to_unix_seconds(when);
-  std::tm utc{};
-  gmtime_r(&seconds, &utc);
-  return mainstay::date_text(utc, "%Y-%m-%d %H:%M:%SZ");
-}
 
 scheduler::Rules rules_of(const SimulateOptions& options) {
   return options.rules == nullptr ? scheduler::Rules{} : *options.rules;
@@ -77,7 +69,7 @@ std::optional<Moment> effective_time(const SimulateOptions& options, pugi::xml_n
     moment.line = "Setting effective cluster time: " + options.time + "\n";
   } else if (const auto date = scheduler::execution_date(cib)) {
     moment.now = in_local_zone(*date);
-    moment.line = "Using the original execution date of: " + utc_text(*date) + "\n";
+    moment.line = "Using the original execution date of: " + iso_text({*date}) + "\n";
   }
   return moment;
 }

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/config_yaml/merge.h"
 

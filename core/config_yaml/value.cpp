@@ -6,7 +6,7 @@
 #include <cctype>
 #include <utility>
 
-#include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 
 namespace mainstay::config_yaml {

@@ -2,7 +2,6 @@
 #include "core/crm_tools/dates.h"
 
 #include <charconv>
-#include <ctime>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -32,40 +31,25 @@ LocalTime moved(const LocalTime& from, const IsoDuration& by, int direction) {
   return scheduler::add_duration(from, duration);
 }
 
-std::tm parts_of(const LocalTime& moment) {
-  const std::time_t seconds = to_unix_seconds(moment.utc) + moment.offset.count();
-  std::tm parts{};
-  gmtime_r(&seconds, &parts);
-  return parts;
-}
-
-std::string zone_text(std::chrono::seconds offset) {
-  const auto minutes = std::chrono::abs(offset).count() / 60;
-  return minutes == 0 ? "Z"
-                      : formatted(" {}{:02}:{:02}", offset.count() < 0 ? '-' : '+', minutes / 60,
-                                  minutes % 60);
-}
-
 }  // namespace
 
 std::string date_text(const LocalTime& moment, DateForm form) {
   const std::int64_t epoch = to_unix_seconds(moment.utc);
-  const std::tm utc = parts_of({moment.utc, std::chrono::seconds(0)});
   switch (form) {
     case DateForm::epoch:
       return std::to_string(epoch);
     case DateForm::seconds:
       return std::to_string(epoch + kSecondsToEpoch);
     case DateForm::local:
-      return mainstay::date_text(parts_of(moment), "%Y-%m-%d %H:%M:%S") + zone_text(moment.offset);
+      return iso_text(moment);
     case DateForm::ordinal:
-      return mainstay::date_text(utc, "%Y-%j %H:%M:%SZ");
+      return mainstay::date_text(moment.utc, Zone::utc, "%Y-%j %H:%M:%SZ");
     case DateForm::week:
-      return mainstay::date_text(utc, "%G-W%V-%u %H:%M:%SZ");
+      return mainstay::date_text(moment.utc, Zone::utc, "%G-W%V-%u %H:%M:%SZ");
     case DateForm::utc:
       break;
   }
-  return mainstay::date_text(utc, "%Y-%m-%d %H:%M:%SZ");
+  return iso_text({moment.utc});
 }
 
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/base/text.h"
 
 namespace mainstay::executor {
 namespace {

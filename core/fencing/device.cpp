@@ -12,6 +12,7 @@
 #include "core/agent/fence_actions.h"
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/base/text.h"
 #include "core/cib/duration.h"
 
 namespace mainstay::fencing {

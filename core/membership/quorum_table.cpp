@@ -3,19 +3,15 @@
 
 #include <algorithm>
 #include <array>
+#include <ctime>
 #include <string_view>
 
 #include "core/base/format.h"
 #include "core/base/time.h"
+#include "core/base/unix_time.h"
 
 namespace mainstay::membership {
 namespace {
-
-std::string clock_text(std::time_t now) {
-  std::tm parts{};
-  ::localtime_r(&now, &parts);
-  return mainstay::date_text(parts, "%a %b %e %H:%M:%S %Y");
-}
 
 std::string flag_words(const VoteFlags& flags) {
   std::string words;
@@ -77,8 +73,8 @@ std::string render_quorum_status(const QuorumFacts& facts, std::time_t now) {
       "Node ID:          {}\n"
       "Ring ID:          {:x}.{:x}\n"
       "Quorate:          {}\n",
-      clock_text(now), facts.provider, facts.hosts.size(), facts.self_id, facts.ring.representative,
-      facts.ring.seq, facts.quorate ? "Yes" : "No");
+      date_text(from_unix_seconds(now), Zone::local), facts.provider, facts.hosts.size(),
+      facts.self_id, facts.ring.representative, facts.ring.seq, facts.quorate ? "Yes" : "No");
   text += formatted(
       "\n"
       "Votequorum information\n"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/metrics/exposition.h"
 
+#include <array>
+#include <charconv>
 #include <cmath>
 
 #include "core/base/format.h"
@@ -19,14 +21,17 @@ std::string escaped(const std::string& value) {
   return text;
 }
 
-std::string number(double value) {
+}  // namespace
+
+std::string number_text(double value) {
   if (std::isinf(value)) {
     return value > 0 ? "+Inf" : "-Inf";
   }
-  return formatted("{}", value);
+  std::array<char, 400> text{};  // The longest number has 327 characters.
+  return {
+      text.data(),
+      std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::fixed).ptr};
 }
-
-}  // namespace
 
 void Exposition::begin(const std::string& name, const char* type, const char* help) {
   name_ = name;
@@ -43,7 +48,7 @@ void Exposition::add(const std::string& suffix, const Labels& labels, double val
   }
   row += labels.empty() ? "" : "}";
   if (rows_.insert(row).second) {
-    text_ += formatted("{} {}\n", row, number(value));
+    text_ += formatted("{} {}\n", row, number_text(value));
   }
 }
 

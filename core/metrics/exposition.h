@@ -9,6 +9,9 @@
 
 namespace mainstay::metrics {
 
+/// The shortest exact form without an exponent.
+std::string number_text(double value);
+
 inline constexpr const char* kContentType = "text/plain; version=0.0.4; charset=utf-8";
 
 using Labels = std::vector<std::pair<const char*, std::string>>;

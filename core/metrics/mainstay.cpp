@@ -2,7 +2,6 @@
 // Metrics that only mainstay has.
 #include <cmath>
 
-#include "core/base/format.h"
 #include "core/base/number.h"
 #include "core/forecast/replicas.h"
 #include "core/metrics/families.h"
@@ -21,7 +20,7 @@ void add_times(Exposition& to, const std::vector<model::MonitorTimes>& times) {
   const auto add = [&](const char* name, const char* type, const char* help, auto value) {
     to.begin(name, type, help);
     for (const model::MonitorTimes& of : times) {
-      to.add({{"interval", formatted("{}", seconds(of.interval))},
+      to.add({{"interval", number_text(seconds(of.interval))},
               {"operation", of.operation},
               {"resource", of.resource}},
              value(of));

@@ -49,7 +49,7 @@ BuildRequires:  cmake >= 4.4, gcc-c++ >= 16
 %endif
 %if %{defined fedora} || %{defined rhel}
 BuildRequires:  cmake, gcc-c++, ninja-build, systemd-rpm-macros
-BuildRequires:  boost-devel >= 1.74, cli11-devel, fmt-devel, json-devel, pugixml-devel, sdbus-cpp-devel, yaml-cpp-devel
+BuildRequires:  boost-devel >= 1.74, cli11-devel, json-devel, pugixml-devel, sdbus-cpp-devel, yaml-cpp-devel
 BuildRequires:  bzip2-devel, corosynclib-devel, libcap-ng-devel, libmount-devel, libnl3-devel, nettle-devel, OpenIPMI-devel, openssl-devel >= 3, pam-devel, systemd-devel
 BuildRequires:  libpq-devel, libvirt-devel, mariadb-connector-c-devel
 %if %{with check}

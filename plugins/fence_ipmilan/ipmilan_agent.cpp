@@ -4,8 +4,8 @@
 
 #include <array>
 
-#include "core/base/format.h"
 #include "core/base/script_traits.h"
+#include "core/base/text.h"
 #include "plugins/fence_ipmilan/bmc_session.h"
 
 namespace mainstay::ipmi {

@@ -9,8 +9,8 @@
 #include <sstream>
 #include <utility>
 
-#include "core/base/format.h"
 #include "core/base/script_traits.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay::filesystem {

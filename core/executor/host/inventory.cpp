@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 #include "core/executor/host/catalog_json.h"
 #include "core/executor/host/connection_agent.h"

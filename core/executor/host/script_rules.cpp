@@ -6,6 +6,7 @@
 
 #include "core/agent/mainstay_agent.h"
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay::executor::host {

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 #include <iterator>
 #include <sstream>
 #include <string_view>
 
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/base/unix_time.h"
 #include "core/model/operation_codes.h"
 #include "core/report/status/status_text.h"
 
@@ -227,10 +227,7 @@ std::string failed_resource(const model::FailedOperation& failed) {
 }
 
 std::string clock_text(std::int64_t seconds) {
-  const std::time_t when = seconds;
-  std::tm local{};
-  localtime_r(&when, &local);
-  return date_text(local, "%a %b %e %H:%M:%S %Y");
+  return date_text(from_unix_seconds(seconds), Zone::local);
 }
 
 std::string heading_of(const ResourceHistory& history) {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is known of nodes and what happened there: attributes, operations, failures, tickets, bans.
-#include <cstdlib>
-#include <ctime>
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/model/operation_codes.h"
 #include "core/report/status/history_view.h"
 #include "core/report/status/status_text.h"
@@ -18,18 +17,6 @@ using model::NodeState;
 
 std::string milliseconds(std::int64_t count) {
   return std::to_string(count) + "ms";
-}
-
-/// ISO 8601, with blanks: "2026-11-24 00:18:15 +01:00".
-std::string zoned_text(std::int64_t seconds) {
-  const std::time_t when = seconds;
-  std::tm local{};
-  localtime_r(&when, &local);
-  const std::string text = date_text(local, "%Y-%m-%d %H:%M:%S");
-  const auto minutes = local.tm_gmtoff / 60;
-  return minutes == 0 ? text + "Z"
-                      : formatted("{} {}{:02}:{:02}", text, minutes < 0 ? '-' : '+',
-                                  std::abs(minutes) / 60, std::abs(minutes) % 60);
 }
 
 void add_operation(XmlLines& xml, const model::HistoryEntry& entry) {
@@ -147,7 +134,8 @@ void add_failures(XmlLines& xml, const ClusterState& state, const Selection& onl
         {"call", std::to_string(failed.call_id)},
         {"status", model::status_code_text(failed.status)}};
     if (failed.last_change > 0) {
-      attributes.emplace_back("last-rc-change", zoned_text(failed.last_change));
+      attributes.emplace_back("last-rc-change",
+                              iso_text(in_local_zone(from_unix_seconds(failed.last_change))));
       if (failed.queue_time >= 0) {
         attributes.emplace_back("queued", std::to_string(failed.queue_time));
       }

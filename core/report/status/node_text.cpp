@@ -2,9 +2,9 @@
 // The node list and the list of failed operations.
 
 #include <array>
-#include <ctime>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/model/operation_codes.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/history_view.h"
@@ -124,10 +124,8 @@ std::vector<std::string> failure_lines(const ClusterState& state,
                                        const model::FailedOperation& failed,
                                        const model::PrivateAttributes& reports) {
   std::vector<std::string> lines;
-  const std::time_t when = failed.last_change;
-  std::tm local{};
-  localtime_r(&when, &local);
-  const std::string date = date_text(local, "%Y-%m-%d %H:%M:%S %z");
+  const std::string date =
+      date_text(from_unix_seconds(failed.last_change), Zone::local, "%Y-%m-%d %H:%M:%S %z");
   lines.push_back(formatted(
       "* {} {} on {} returned '{}' ({}){}{}",
       state.resources[static_cast<std::size_t>(failed.resource)].id,

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/report/status/status_printer.h"
 

@@ -11,6 +11,7 @@
 
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/base/text.h"
 
 namespace mainstay::power {
 namespace {

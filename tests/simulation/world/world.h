@@ -4,6 +4,7 @@
 
 #include <cstdio>
 #include <deque>
+#include <format>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -57,7 +58,7 @@ struct World {
   void announce(std::string_view event, NodeId where, std::string_view resource = {});
 
   template <class... Values>
-  void trace(fmt::format_string<Values...> pattern, const Values&... values) const {
+  void trace(std::format_string<Values...> pattern, const Values&... values) const {
     if (options.trace) {
       print_to(stdout, "{:>7} {}\n", loop.now().time_since_epoch().count(),
                formatted<Values...>(pattern, values...));
