@@ -13,4 +13,3 @@ set_source_files_properties(options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
 mainstay_program(mainstayd DESTINATION ${CMAKE_INSTALL_SBINDIR} SOURCES main.cpp DEPENDS mainstay_daemon)
 mainstay_program(mainstay-generator DESTINATION lib/systemd/system-generators SOURCES generator_main.cpp
   DEPENDS mainstay_daemon)
-install(PROGRAMS mainstay-save-attributes DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay)
