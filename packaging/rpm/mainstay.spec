@@ -206,20 +206,18 @@ ln -s mainstayd.8 %{buildroot}%{_mandir}/man8/pcsd.8
 ctest --test-dir %{__cmake_builddir} --output-on-failure %{?_smp_mflags} -L '^package$'
 %endif
 
+%pre -f packaging/refuse-old-daemon
+%pre remote -f packaging/refuse-old-daemon
+%pre agent-postgresql -f packaging/refuse-old-daemon
+%pre agent-mariadb -f packaging/refuse-old-daemon
+%pre agent-libvirt -f packaging/refuse-old-daemon
+%pre pacemaker-compat -f packaging/refuse-old-daemon
+%pre pcs -f packaging/refuse-old-daemon
+
 %post
 systemd-sysusers mainstay.conf
 systemd-tmpfiles --create mainstay.conf || :
 %systemd_post mainstayd.service mainstay-gate.socket mainstay-metrics.socket
-# A running daemon is left alone: whether it can be restarted without moving its resources, its own package knows.
-if systemctl --quiet is-active mainstayd.service; then
-  systemctl --no-block start mainstay-resources.target
-fi
-
-%triggerun -- mainstay < 0.3.0
-# 0.2.0 does not pass its transient node attributes to the next daemon. Its package restarts the daemon after this script.
-if systemctl --quiet is-active mainstayd.service; then
-  %{_libexecdir}/mainstay/mainstay-save-attributes || :
-fi
 
 %preun
 %systemd_preun mainstay-gate.socket mainstay-metrics.socket mainstayd.service
