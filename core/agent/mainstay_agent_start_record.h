@@ -22,6 +22,29 @@
 #include "core/agent/mainstay_agent.h"
 
 namespace mainstay::agent {
+namespace detail {
+
+/// The text that write_link() has stored at `path`.
+inline std::optional<std::string> read_link(const std::string& path) {
+  std::array<char, PATH_MAX> text;  // NOLINT(*-member-init): readlink() fills it
+  const ssize_t size = ::readlink(path.c_str(), text.data(), text.size());
+  return size > 0 ? std::optional(std::string(text.data(), static_cast<std::size_t>(size)))
+                  : std::nullopt;
+}
+
+/// Stores `text` atomically as the target of a symbolic link. Sets errno if it fails. No other
+/// record may have the name of the draft, which is `path` with " new".
+inline bool write_link(const std::string& path, const std::string& text) {
+  if (::symlink(text.c_str(), path.c_str()) == 0) {
+    return true;
+  }
+  const std::string draft = path + " new";
+  ::unlink(draft.c_str());
+  return ::symlink(text.c_str(), draft.c_str()) == 0 &&
+         std::rename(draft.c_str(), path.c_str()) == 0;
+}
+
+}  // namespace detail
 
 /// A symbolic link in the state directory, so that each access is one system call. It survives a
 /// restart of the agent host, and a reboot removes it. Threading: one action of a resource at a
@@ -36,22 +59,11 @@ class StartRecord {
         path_(std::string(context.state_directory()) + "/mainstay-" +
               std::to_string(digest_of(names)) + ".started") {}
 
-  std::optional<std::string> read() const {
-    std::array<char, PATH_MAX> text;  // NOLINT(*-member-init): readlink() fills it
-    const ssize_t size = ::readlink(path_.c_str(), text.data(), text.size());
-    return size > 0 ? std::optional(std::string(text.data(), static_cast<std::size_t>(size)))
-                    : std::nullopt;
-  }
+  std::optional<std::string> read() const { return detail::read_link(path_); }
 
   /// Logs a warning if the record cannot be written. `text` must not be empty.
   void write(const std::string& text) const {
-    if (read() == text || ::symlink(text.c_str(), path_.c_str()) == 0) {
-      return;
-    }
-    const std::string draft = path_ + ".new";
-    ::unlink(draft.c_str());
-    if (::symlink(text.c_str(), draft.c_str()) != 0 ||
-        std::rename(draft.c_str(), path_.c_str()) != 0) {
+    if (read() != text && !detail::write_link(path_, text)) {
       const int error = errno;
       context_.log(LogSeverity::warning,
                    "cannot write " + path_ + ": " + std::generic_category().message(error));

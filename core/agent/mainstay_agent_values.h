@@ -11,6 +11,7 @@
 #include <chrono>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -34,6 +35,21 @@ inline std::string lower_case(std::string_view text) {
     c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   }
   return out;
+}
+
+/// The length of a unit in an agent's parameters and metadata. The empty unit is a second.
+inline std::optional<std::chrono::milliseconds> time_unit(std::string_view name) {
+  using Unit = std::pair<std::string_view, std::int64_t>;
+  constexpr std::array kUnits = {Unit{"ms", 1},        Unit{"msec", 1},      Unit{"", 1'000},
+                                 Unit{"s", 1'000},     Unit{"sec", 1'000},   Unit{"m", 60'000},
+                                 Unit{"min", 60'000},  Unit{"h", 3'600'000}, Unit{"hr", 3'600'000},
+                                 Unit{"d", 86'400'000}};
+  for (const auto& [unit, length] : kUnits) {
+    if (unit == name) {
+      return std::chrono::milliseconds(length);
+    }
+  }
+  return std::nullopt;
 }
 
 inline std::vector<std::string> meta_words(const ActionContext& context, std::string_view name) {
@@ -74,20 +90,14 @@ inline std::uint16_t port_parameter(const ActionContext& context, std::string_vi
   return static_cast<std::uint16_t>(integer_parameter(context, name, 1, 65'535));
 }
 
-/// Accepts an integer with the unit ms, msec, s, sec, m, min, h or hr. The default unit is seconds.
+/// Accepts an integer with the unit ms, msec, s, sec, m, min, h, hr or d. The default is seconds.
 inline std::chrono::milliseconds duration_parameter(const ActionContext& context,
                                                     std::string_view name) {
-  using Unit = std::pair<std::string_view, std::int64_t>;
-  constexpr std::array kUnits = {Unit{"ms", 1},       Unit{"msec", 1},      Unit{"", 1'000},
-                                 Unit{"s", 1'000},    Unit{"sec", 1'000},   Unit{"m", 60'000},
-                                 Unit{"min", 60'000}, Unit{"h", 3'600'000}, Unit{"hr", 3'600'000}};
   const std::string text = detail::lower_case(context.parameter(name));
   std::uint32_t count = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-  for (const auto& [unit, factor] : kUnits) {
-    if (error == std::errc{} && unit == end) {
-      return std::chrono::milliseconds(count * factor);
-    }
+  if (const auto unit = detail::time_unit(end); unit && error == std::errc{}) {
+    return count * *unit;
   }
   detail::reject(context, name, "a duration such as 500ms, 30s or 5min");
 }
