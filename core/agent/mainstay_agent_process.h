@@ -278,8 +278,8 @@ class ProcessWatch {
     std::unique_ptr<Listening> listening;
   };
 
-  /// After a monitor reports "not running", the agent host of 0.2.0 replaces the agent object but
-  /// keeps the watch. All objects of a resource therefore share one state.
+  /// A watch may outlive the agent object that has begun it.
+  /// All objects of a resource therefore share one state.
   State& state(const ActionContext& context) {
     static std::mutex mutex;
     static std::map<std::string, std::weak_ptr<State>> by_resource;

@@ -62,7 +62,7 @@ class JsonCodec {
   void operator()(const char* name, Value&& value) {
     member(name).whole(value);
   }
-  /// A key that is always written, but that earlier releases do not send.
+  /// A key that is always written, but that may be missing, as in the files of earlier releases.
   template <class Value>
   void added(const char* name, Value&& value) {
     optional(name, value, true);

@@ -19,15 +19,13 @@ struct RestartState {
   /// `record_name` differs between mainstayd and mainstay-remoted.
   RestartState(const std::string& run_dir, const std::string& record_name)
       : record(run_dir + "/" + record_name),
-        upgrade_cib(run_dir + "/upgrade-cib.xml"),
         last_feed(run_dir + "/had-quorum"),
         started(run_dir + "/started"),
         processes(run_dir + "/processes"),
         actions(run_dir + "/actions") {}
 
-  std::string record;  ///< transient attributes and fenced nodes; see controller::RestartRecord
-  std::string upgrade_cib;  ///< stands in for `record` after an upgrade from 0.2.0
-  std::string last_feed;    ///< of the watchdog, with quorum; other nodes count on its deadline
+  std::string record;     ///< transient attributes and fenced nodes; see controller::RestartRecord
+  std::string last_feed;  ///< of the watchdog, with quorum; other nodes count on its deadline
   // These directories have one record for each resource.
   std::string started;    ///< the evidence that it may be active, and its start parameters
   std::string processes;  ///< the daemons that its script has started

@@ -105,33 +105,27 @@ bool is_connection(const pugi::xml_node& history) {
 
 }  // namespace
 
-bool may_be_active(const pugi::xml_node& history, Evidence evidence) {
+bool may_be_active(const pugi::xml_node& history) {
   const auto leaves_doubt = [](const pugi::xml_node& entry) {
     return entry && !proves_stopped(entry);
   };
   return history.attribute(kArrivingFrom) || history.attribute(kUnprobed) ||
-         leaves_doubt(last_action_of(history)) ||
-         (evidence == Evidence::all_operations && leaves_doubt(latest_operation_of(history)));
+         leaves_doubt(last_action_of(history)) || leaves_doubt(latest_operation_of(history));
 }
 
 bool may_run_resource(const Document& document, const std::string& node,
-                      const std::string& resource, Evidence evidence) {
-  return may_be_active(find_history(TreeAccess::of(document), node, resource), evidence);
+                      const std::string& resource) {
+  return may_be_active(find_history(TreeAccess::of(document), node, resource));
 }
 
-bool may_run_resources(const Document& document, const std::string& node, Evidence evidence) {
+bool may_run_resources(const Document& document, const std::string& node) {
   const auto histories = lrm_resources_of(find_node_state(TreeAccess::of(document), node));
-  return std::any_of(histories.begin(), histories.end(), [evidence](const pugi::xml_node& history) {
-    return may_be_active(history, evidence);
-  });
+  return std::any_of(histories.begin(), histories.end(), may_be_active);
 }
 
-std::string node_that_may_run(const Document& document, const std::string& resource,
-                              Evidence evidence) {
-  const pugi::xml_node found =
-      document.root().child("status").find_child([&](const pugi::xml_node& state) {
-        return may_be_active(history_in(state, resource), evidence);
-      });
+std::string node_that_may_run(const Document& document, const std::string& resource) {
+  const pugi::xml_node found = document.root().child("status").find_child(
+      [&](const pugi::xml_node& state) { return may_be_active(history_in(state, resource)); });
   return std::string(value_of(found, "uname"));
 }
 
@@ -234,26 +228,15 @@ void assume_unprobed_active(Document& document) {
   document.set_attribute(kUnprobedAreActive, "1");
 }
 
-void forget_marks(Document& document) {
-  Document::Tree& tree = TreeAccess::of(document);
-  for_each_node_state(tree, "", [](pugi::xml_node state) {
-    state.remove_attribute(kAbsent);
-    for (pugi::xml_node history : lrm_resources_of(state)) {
-      history.remove_attribute(kUnprobed);
-      history.remove_attribute(kMayBePromoted);
-    }
-  });
-}
-
-std::vector<ActiveResource> forget_migration_targets(Document& document, const std::string& source,
-                                                     Evidence evidence) {
+std::vector<ActiveResource> forget_migration_targets(Document& document,
+                                                     const std::string& source) {
   std::vector<ActiveResource> targets;
   Document::Tree& tree = TreeAccess::of(document);
   for (const pugi::xml_node& history : lrm_resources_of(find_node_state(tree, source))) {
     const ActiveResource there =
         active_resource(value_of(last_action_of(history), "migrate_target"), history);
     if (!there.node.empty() && there.node != source &&
-        !may_run_resource(document, there.node, there.resource, evidence)) {
+        !may_run_resource(document, there.node, there.resource)) {
       forget_resource(document, there.node, there.resource);
       if (!is_connection(history)) {
         targets.push_back(there);
@@ -264,7 +247,7 @@ std::vector<ActiveResource> forget_migration_targets(Document& document, const s
 }
 
 std::vector<SavedHistory> active_histories(const Document& document,
-                                           const std::set<std::string>& online, Evidence evidence) {
+                                           const std::set<std::string>& online) {
   std::vector<SavedHistory> saved;
   for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
     const std::string node(value_of(state, "uname"));
@@ -272,7 +255,7 @@ std::vector<SavedHistory> active_histories(const Document& document,
       continue;
     }
     for (const pugi::xml_node& history : lrm_resources_of(state)) {
-      if (may_be_active(history, evidence)) {
+      if (may_be_active(history)) {
         std::ostringstream xml;
         history.print(xml, "", pugi::format_raw);
         saved.push_back({node, std::string(value_of(history, "id")), xml.str()});
@@ -282,8 +265,7 @@ std::vector<SavedHistory> active_histories(const Document& document,
   return saved;
 }
 
-void restore_histories(Document& document, const std::vector<SavedHistory>& histories,
-                       Evidence evidence) {
+void restore_histories(Document& document, const std::vector<SavedHistory>& histories) {
   Document::Tree& tree = TreeAccess::of(document);
   std::map<std::string, ResourceHistory> present;  // by node
   for (const SavedHistory& saved : histories) {
@@ -302,7 +284,7 @@ void restore_histories(Document& document, const std::vector<SavedHistory>& hist
     }
     pugi::xml_node& history = index[saved.resource];
     pugi::xml_document copy;
-    if (!may_be_active(history, evidence) && copy.load_string(saved.xml.c_str())) {
+    if (!may_be_active(history) && copy.load_string(saved.xml.c_str())) {
       resources.remove_child(history);
       history = resources.append_copy(copy.first_child());
       tree.forget_indexes();

@@ -3,7 +3,6 @@
 // evidence when operation history is erased.
 #pragma once
 
-#include <cstdint>
 #include <set>
 #include <string>
 #include <vector>
@@ -18,23 +17,17 @@ class xml_node;
 
 namespace mainstay::cib {
 
-/// The operations of a history that count as evidence. Only replicas use `last_action`: it is the
-/// rule of 0.3.0, and all members must compute the same state.
-enum class Evidence : std::uint8_t { all_operations, last_action };
-
 /// Whether the resource of an <lrm_resource> may be active. It is not if the element is null or
 /// empty, or if a stop or a probe has shown that and nothing has contradicted it since.
-bool may_be_active(const pugi::xml_node& history, Evidence evidence = Evidence::all_operations);
+bool may_be_active(const pugi::xml_node& history);
 
 /// The same by name.
 bool may_run_resource(const Document& document, const std::string& node,
-                      const std::string& resource, Evidence evidence = Evidence::all_operations);
+                      const std::string& resource);
 /// Whether that is true of any resource.
-bool may_run_resources(const Document& document, const std::string& node,
-                       Evidence evidence = Evidence::all_operations);
+bool may_run_resources(const Document& document, const std::string& node);
 /// The first node that may run the resource; empty if there is none.
-std::string node_that_may_run(const Document& document, const std::string& resource,
-                              Evidence evidence = Evidence::all_operations);
+std::string node_that_may_run(const Document& document, const std::string& resource);
 
 struct ActiveResource {
   std::string node{};
@@ -70,15 +63,11 @@ std::set<std::string> resources_found_active(const Document& document);
 /// Makes the scheduler treat the marked resources as active. Only for a copy that is used for one
 /// plan.
 void assume_unprobed_active(Document& document);
-/// Removes the marks of mark_unprobed(), keep_role() and set_absent(), which earlier releases do
-/// not maintain.
-void forget_marks(Document& document);
 
 /// Call it before the history of `source` is erased. A live migration from there may have ended
 /// after its target stopped the resource, so the target must be probed again. Returns those
 /// targets.
-std::vector<ActiveResource> forget_migration_targets(Document& document, const std::string& source,
-                                                     Evidence evidence);
+std::vector<ActiveResource> forget_migration_targets(Document& document, const std::string& source);
 
 /// A copy of one lrm_resource element.
 struct SavedHistory {
@@ -89,10 +78,9 @@ struct SavedHistory {
 
 /// The histories of resources that may be active on nodes other than the `online` ones.
 std::vector<SavedHistory> active_histories(const Document& document,
-                                           const std::set<std::string>& online, Evidence evidence);
+                                           const std::set<std::string>& online);
 
 /// Puts back those that are missing, unless their node's state was removed entirely.
-void restore_histories(Document& document, const std::vector<SavedHistory>& histories,
-                       Evidence evidence);
+void restore_histories(Document& document, const std::vector<SavedHistory>& histories);
 
 }  // namespace mainstay::cib

@@ -205,8 +205,7 @@ void write_entry(pugi::xml_node resource, const std::string& id, const Operation
   const std::string task = recorded_task(record);
   const bool has_reason = has_failed(record) && !record.exit_reason.empty();
   remove_attributes(entry, [&](std::string_view name) {
-    return name == kWatched || (name == "exit-reason" && !has_reason) ||
-           (record.complete && is_detail(name));
+    return name == kWatched || (name == "exit-reason" && !has_reason) || is_detail(name);
   });
   AttributeWriter attributes(entry);
   attributes.set("id", id);
@@ -328,10 +327,8 @@ int expected_rc(const std::string& transition_key) {
 
 void record_operation(Document& document, const OperationRecord& record) {
   const pugi::xml_node resource = lrm_resource(TreeAccess::of(document), record);
-  if (record.complete) {
-    keep_end_of_failure(resource, record);
-    write_lock(resource, record);
-  }
+  keep_end_of_failure(resource, record);
+  write_lock(resource, record);
   write_operation(resource, record);
   document.count_status_update();
 }
@@ -344,29 +341,12 @@ void record_arrival(Document& document, const OperationRecord& migrate_to) {
   document.count_status_update();
 }
 
-void forget_arrivals(Document& document) {
-  for_each_node_state(TreeAccess::of(document), "", [](pugi::xml_node state) {
-    for (pugi::xml_node history : state.child("lrm").child("lrm_resources").children()) {
-      history.remove_attribute(kArrivingFrom);
-    }
-  });
-}
-
 void write_operation(pugi::xml_node resource, const OperationRecord& record) {
   remove_marks(resource, record);
   const bool recurring = record.interval.count() > 0;
   const std::string last = record.resource + "_last_0";
-  if (record.operation == "notify" && record.complete) {
+  if (record.operation == "notify") {
     // Pacemaker keeps nothing of it.
-  } else if (record.operation == "notify") {
-    const std::string type = meta_of(record, "notify_type");
-    const std::string task = meta_of(record, "notify_operation");
-    OperationRecord told = record;
-    if (told.op_status != model::kOpPending) {
-      told.rc = 0;  // what a notification answers has no meaning
-      told.op_status = model::kOpDone;
-    }
-    write_entry(resource, formatted("{}_{}_notify_{}_0", record.resource, type, task), told);
   } else if (has_failed(record)) {
     write_entry(resource, record.resource + "_last_failure_0", record);
     if (!recurring) {
@@ -424,19 +404,6 @@ void forget_failure(Document& document, const std::string& node, const std::stri
     }
   });
   document.count_status_update();
-}
-
-void simplify_history(Document& document) {
-  for_each_node_state(TreeAccess::of(document), "", [](pugi::xml_node state) {
-    state.remove_attribute(kPendingSince);
-    for (pugi::xml_node history :
-         state.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      history.remove_attribute(kShutdownLock);
-      for (const pugi::xml_node& entry : history.children("lrm_rsc_op")) {
-        remove_attributes(entry, is_detail);
-      }
-    }
-  });
 }
 
 void forget_resource(Document& document, const std::string& node, const std::string& resource) {

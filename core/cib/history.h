@@ -41,9 +41,6 @@ struct OperationRecord {
   Duration timeout{0};         ///< takes part in the digest of recurring operations
   model::Values meta{};        ///< CRM_meta_* values without that prefix
   std::optional<model::ParameterKinds> kinds{};  ///< what the agent has told of its parameters
-  /// As Pacemaker records it. Without this, as the first release does, which knows no `meta` and
-  /// no `kinds`: copies of several releases must stay equal.
-  bool complete = true;
 };
 
 /// Expected rc of a transition key; -1 if it has none.
@@ -55,8 +52,6 @@ void record_operation(Document& document, const OperationRecord& record);
 
 /// Marks the target of this migrate_to with kArrivingFrom.
 void record_arrival(Document& document, const OperationRecord& migrate_to);
-/// Removes all such marks, which earlier releases do not maintain.
-void forget_arrivals(Document& document);
 
 /// record_operation() in an lrm_resource element of any tree, a simulation's for one.
 void write_operation(pugi::xml_node resource, const OperationRecord& record);
@@ -72,9 +67,6 @@ void forget_operation(Document& document, const std::string& node, const std::st
 /// Forgets that a resource has failed on a node, as Pacemaker does with its fail count: the failure
 /// leaves the history. A probe that failed leaves it, too: only another one can tell more.
 void forget_failure(Document& document, const std::string& node, const std::string& resource);
-
-/// Removes what the first release neither writes nor replaces.
-void simplify_history(Document& document);
 
 /// Removes the history of one resource on one node (empty node: on all). The fail counts stay.
 void forget_resource(Document& document, const std::string& node, const std::string& resource);

@@ -264,13 +264,4 @@ std::optional<int> kept_role(const Document& document, const std::string& node,
   return kept ? std::optional(kept.as_int()) : std::nullopt;
 }
 
-void forget_kept(Document& document) {
-  for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
-    for (pugi::xml_node history : state.child("lrm").child("lrm_resources")) {
-      history.remove_attribute(kKeptFailure);
-      history.remove_attribute(kKeptRole);
-    }
-  }
-}
-
 }  // namespace mainstay::cib

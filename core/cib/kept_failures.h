@@ -49,7 +49,4 @@ void keep_roles(Document& document, const std::string& node, const MonitoredRole
 std::optional<int> kept_role(const Document& document, const std::string& node,
                              const std::string& resource);
 
-/// Removes the kept failures and roles, which earlier releases do not maintain.
-void forget_kept(Document& document);
-
 }  // namespace mainstay::cib

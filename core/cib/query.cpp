@@ -226,13 +226,11 @@ bool is_unprobed(const Document& document, const std::string& node, const std::s
   return !history_of(document, node, resource).attribute(kUnprobed).empty();
 }
 
-bool may_hide_resources(const Document& document, const std::string& node) {
+bool may_hide_resources(const Document& document) {
   // That includes bans, because a resource may have started before its ban.
-  const auto hides = [&node](const pugi::xml_node& location) {
+  const auto hides = [](const pugi::xml_node& location) {
     const std::string_view mode = value_of(location, "resource-discovery");
-    const std::string_view named = value_of(location, "node");  // empty with a rule
-    const bool may_apply = node.empty() || named.empty() || lower_case(named) == lower_case(node);
-    return mode == "exclusive" || (mode == "never" && may_apply);
+    return mode == "exclusive" || mode == "never";
   };
   const auto disables_discovery = [](const pugi::xml_node& pair) {
     return value_of(pair, "name") == "resource-discovery-enabled";

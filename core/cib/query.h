@@ -68,9 +68,8 @@ bool is_unprobed(const Document& document, const std::string& node, const std::s
 /// Whether that mark is model::Erasure::release. The result of any probe would remove it.
 bool awaits_release(const Document& document, const std::string& node, const std::string& resource);
 
-/// Whether the options let a resource run on a node without being probed there. Without a name,
-/// any node counts.
-bool may_hide_resources(const Document& document, const std::string& node = "");
+/// Whether the options let a resource run on a node without being probed there.
+bool may_hide_resources(const Document& document);
 
 /// Whether the history of that resource on that node has a failure, however old.
 bool has_failed(const Document& document, const std::string& node, const std::string& resource);

@@ -191,7 +191,6 @@ Result<Snapshot> CibAccess::load_whole(ipc::QueryStatus query) const {
     strict.accepts_last_known = false;
     return strict.load_whole(query);
   }
-  // 0.2.0 does not report whether it has hidden anything.
   const bool is_partial = query.scope == ipc::QueryStatus::Scope::everything &&
                           reply->detail != ipc::kNothingHidden &&
                           !acting_user(user_name()).privileged;

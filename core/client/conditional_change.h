@@ -25,8 +25,7 @@ ChangeBuilder builder_for(const Command& command, const CommandArgs& request, co
                           CibChange first);
 
 /// `edits`, preceded by the condition that the configuration still has the version of `read`.
-/// Daemons of every release evaluate it. Empty edits stay empty. If `read` has no version, which
-/// daemons before 0.3.0 can hide behind ACLs, the edits are returned unconditional.
+/// Empty edits stay empty, and a CIB without a version gives no condition.
 cib::Change conditional_on(const cib::Document& read, cib::Change edits);
 
 /// Whether `error` proves that a change was not applied, and a newer configuration can be the

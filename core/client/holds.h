@@ -12,7 +12,7 @@ namespace mainstay::cli {
 
 /// Waits until no action of the resource runs on this node. While the result exists, and for at
 /// most `limit`, the cluster's actions of the resource wait. The result is empty if the daemon is
-/// not running, is of an earlier release, or this user is not root. Errors: Errc::limit_exceeded.
+/// not running, or this user is not root. Errors: Errc::limit_exceeded.
 Result<std::optional<ipc::DaemonClient>> take_turn(const Invocation& invocation,
                                                    const std::string& resource,
                                                    const std::string& action, Duration limit);

@@ -64,11 +64,7 @@ int print_error(const Error& error) {
     g_capture->report.error = error;
     return kFailed;
   }
-  // An API session that 0.2.0 opened before an upgrade reads the code from this line.
-  const bool has_code = g_capture == nullptr && is_remote_session() &&
-                        error.code.category() == make_error_code(Errc::internal).category();
-  print_notice((has_code ? formatted("Error {}: ", error.code.value()) : "Error: ") +
-               error.context);
+  print_notice("Error: " + error.context);
   return kFailed;
 }
 
@@ -84,8 +80,6 @@ int print_usage_error(const std::string& message) {
 void report_version(const std::string& version) {
   if (g_capture != nullptr) {
     g_capture->report.version = version;
-  } else {
-    print_notice("Version: " + version);  // for a session of 0.2.0
   }
 }
 

@@ -32,7 +32,7 @@ int print_any_error(const Error& error) {
   return is_usage_error(error) ? print_usage_error(error.context) : print_error(error);
 }
 
-/// Only a host that is another node is an error, because scripts for 0.2.0 add a node before its
+/// Only a host that is another node is an error, because a script may add a node before its
 /// host is ready. The cluster does not fence a new node that it has never reached.
 Status prepare_host(const Invocation& invocation, const RemoteNode& node) {
   if (!may_change_hosts(invocation)) {

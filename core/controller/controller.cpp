@@ -102,8 +102,8 @@ Controller::State::State(model::Node self, Replica stored, const std::string& in
                          Scheduler schedule, int level)
     : place_(std::move(self)),
       replica_(std::move(stored)),
-      inbox_(node_, transport_, level),
-      predecessor_(node_, attributes_.own(), level),
+      inbox_(node_, transport_),
+      predecessor_(node_, attributes_.own()),
       sessions_(node_, local_, migrations_.all(), uuid_of(instance)),
       dc_(node_, fencer_, migrations_.all(), std::move(schedule), uuid_of(instance)),
       departure_(
@@ -156,7 +156,7 @@ void Controller::State::dispatch(const Event& event) {
                           RestartRecord record = decode_restart_record(restarted.record);
                           migrations_.restore(record);
                           records_.resume(record.standing);
-                          predecessor_.take_over(std::move(record), restarted.saved);
+                          predecessor_.take_over(std::move(record));
                         },
                         [&](const MessageArrived& message) {
                           if (message.from == node_.self().id) {
@@ -285,7 +285,7 @@ void Controller::State::fire(std::uint64_t timer) {
 void Controller::State::disconnect(const Disconnected& event) {
   // The resources keep running, so this daemon rejoins as if it were its own successor.
   if (node_.is<InCluster>() && !departure_.is_leaving() && recorder_.saved()) {
-    predecessor_.take_over(*recorder_.saved(), node_.now().wall);
+    predecessor_.take_over(*recorder_.saved());
   }
   join_.disconnect(event);
 }

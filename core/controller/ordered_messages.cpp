@@ -112,7 +112,7 @@ void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
   }
   const bool has_senders_time = holds_one_of<Barrier, QuorumInfo>(envelope.message);
   if (has_senders_time && from != node_.self().id && !place_.is_behind() &&
-      !inbox_.has_deferred() && node_.supports(Feature::heartbeats)) {
+      !inbox_.has_deferred()) {
     node_.clocks().observe(from, envelope.sent - node_.now().wall);
   }
 }

@@ -8,7 +8,6 @@
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/cib/saved_configurations.h"
-#include "core/cib/unfencing.h"
 #include "core/controller/controller_state.h"
 #include "core/controller/remote/remote_policy.h"
 #include "core/model/agent_details.h"
@@ -126,13 +125,6 @@ std::vector<std::string> Controller::State::notices() const {
           "the clock of {} is {} s {} this node's clock. Check time synchronization", member.name,
           std::chrono::abs(offset).count(), offset.count() > 0 ? "ahead of" : "behind"));
     }
-  }
-  if (!replica_.supports(Feature::safe_unfencing) && !node_.nodes().members().empty() &&
-      (cib::uses_unfencing(node_.cib()) ||
-       cib::cluster_duration(node_.cib(), "fencing-watchdog-timeout") != Duration{0})) {
-    all.emplace_back(
-        "fabric fencing and watchdog fencing are not safe while a node runs 0.2.0 or 0.1.0. "
-        "Complete the upgrade");
   }
   append(remote_notices(replica_));
   append(join_.notices());

@@ -376,7 +376,7 @@ int act(Run& run, const StonithOptions& request) {
       fail(Errc::invalid_input, "no command specified. Use --help for usage information"));
 }
 
-/// 0.2.0 accepted any value, so a unit is allowed and other text stands for the default.
+/// A unit is allowed, and other text stands for the default.
 void add_seconds(const Grammar& app, const char* names, int& seconds, const char* text) {
   const auto read = [&seconds](const std::string& value) {
     const auto given = std::chrono::ceil<std::chrono::seconds>(std::min<Duration>(

@@ -31,12 +31,9 @@ namespace mainstay::executor {
 inline constexpr std::size_t kMaxFrame = 131'072;
 inline constexpr std::size_t kMaxReason = 1024;
 inline constexpr std::size_t kMaxReportLines = 10;
-/// Changes with every change of a frame. The daemon says which it speaks (--protocol), and the host
-/// keeps to it; the first release says nothing.
-/// 6: EndedFrame has kinds. 7: CancelFrame and ReportFrame. 8: Ending::outage and impaired.
-/// 9: reports of details.
+/// Changes with every change of a frame. The daemon names its protocol (--protocol), because during
+/// a package upgrade it starts the hosts of the other release.
 inline constexpr std::uint64_t kProtocol = 9;
-inline constexpr std::uint64_t kFirstProtocol = 5;
 
 /// Run an action. `id` is the connection's; it comes back in every answer about it.
 struct RunFrame {

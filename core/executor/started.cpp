@@ -61,8 +61,8 @@ bool awaits_stop(const Started& entry, const model::ActionRequest& probe) {
   return !forbids_stop && entry.unfinished != "stop" && entry.unfinished != "demote";
 }
 
-/// Whether the parameter is the action's, not the resource's. An earlier release does not mark
-/// them, so any parameter that the start lacked is then treated as the action's.
+/// Whether the parameter is the action's, not the resource's. If the action does not mark its
+/// parameters, any that the start lacked is treated as the action's.
 bool is_own(const model::ActionRequest& action, const std::string& name,
             const model::Values& started_with) {
   if (name == "OCF_CHECK_LEVEL") {

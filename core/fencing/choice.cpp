@@ -31,7 +31,7 @@ class Choice {
                                 : config_.levels.empty() ? by_any_device()
                                                          : by_level();
     if (found && std::holds_alternative<Succeeded>(*found) && fencing_.action == "on" &&
-        config_.runs_automatic_on && !unfences_member()) {
+        config_.by_operator && !unfences_member()) {
       found = by_all_automatic(*found);
     }
     return found ? *found : Next(Failed{reason()});
@@ -239,23 +239,17 @@ class Choice {
         }
       }
       if (!fails) {
-        return switch_on(tried(*device(level.devices.back()), action)->executor);
+        return Succeeded{tried(*device(level.devices.back()), action)->executor};
       }
     }
     return std::nullopt;
-  }
-
-  /// The target was off, which is what counts: whether it comes back does not.
-  Next switch_on(const std::string& delegate) const {
-    const Next next = config_.defers_power_on ? Next(Succeeded{}) : next_power_on();
-    return std::holds_alternative<Attempt>(next) ? next : Succeeded{delegate};
   }
 
   /// Also true for a device of a level that then failed. Only the agent's host can determine
   /// whether a deferred reboot has left the target off.
   bool awaits_power_on(const Device& by) const {
     return fencing_.action == "reboot" && !stays_off(by) &&
-           (has_succeeded(by, "off") || (config_.defers_power_on && has_succeeded(by, "reboot")));
+           (has_succeeded(by, "off") || has_succeeded(by, "reboot"));
   }
 
   /// A fabric device leaves the target running, so "on" would give it access to the data again.

@@ -35,7 +35,7 @@ Next next(const Fencing& fencing, const FencingConfig& config, std::uint64_t ran
 /// Whether a device received an action for the target. False if no device was usable for it.
 bool reached_device(const Fencing& fencing);
 
-/// Completes a reboot that succeeded with Means::defers_power_on: each device that switched the
+/// Completes a reboot that has succeeded: each device that switched the
 /// target off switches it on, from one node after the other. Failed: the target is still off.
 Next next_power_on(const Fencing& reboot, const FencingConfig& config);
 

@@ -29,12 +29,8 @@ struct FencingConfig {
   Duration delay{0};
   /// The attributes that record on the target which devices have unfenced it.
   model::Values unfenced_attributes{};
-  /// A reboot has succeeded as soon as the target is off; next_power_on() decides the rest.
-  bool defers_power_on = false;
   /// An operator requested the fencing, and not the cluster.
   bool by_operator = false;
-  /// An operator's "on" also runs on each device whose agent marks that action as automatic.
-  bool runs_automatic_on = false;
   /// The target is a remote or guest node, which runs no fence agents.
   bool is_target_remote = false;
 };

@@ -18,16 +18,12 @@ std::string note_truncation(const std::string& host, std::string& journal) {
   if (journal.size() < kMaxJournalBytes) {
     return {};
   }
-  // A node of a release before 0.3.0 does not apply the limit, and its transport cuts the end.
-  const bool is_newest_kept = journal.size() == kMaxJournalBytes;
-  if (is_newest_kept) {
-    journal.erase(0, journal.find('\n') + 1);
-  }
+  journal.erase(0, journal.find('\n') + 1);
   return formatted(
-      "the journal of {} exceeds {} MiB in this period, so {}. Choose a shorter period with "
-      "--since and --until",
-      host, kMaxJournalBytes >> 20U,
-      is_newest_kept ? "its oldest entries are omitted" : "its newest entries may be missing");
+      "the journal of {} exceeds {} MiB in this period, so its oldest entries are omitted. Choose "
+      "a "
+      "shorter period with --since and --until",
+      host, kMaxJournalBytes >> 20U);
 }
 
 /// "1766584800.123456 node1 mainstayd[123]: planned action=…"; other lines are journalctl's own.

@@ -192,8 +192,7 @@ HostStep where_files_are_writable(const Strings& hosts) {
   return {.announced = {},
           .hosts = hosts,
           .action = NodeCommand{"check-writable"},
-          .failure = "nothing was changed",
-          .skips_older_releases = true};
+          .failure = "nothing was changed"};
 }
 
 HostStep where_nothing_runs(const Strings& hosts, const std::string& failure) {

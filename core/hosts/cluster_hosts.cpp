@@ -273,40 +273,6 @@ std::vector<RemoteOutcome> by_gates(const std::vector<api::HostRequest>& request
   return outcomes;
 }
 
-/// 0.2.0 sent these over ssh, and its gate refuses them. Each can be repeated without harm.
-bool is_new_to_gates(const HostAction& action) {
-  if (const auto* const file = std::get_if<HostFile>(&action)) {
-    return file->label.starts_with("secrets/") || file->label.ends_with("quorum device") ||
-           file->label == kClusterSecretLabel;
-  }
-  const auto* const order = std::get_if<NodeCommand>(&action);
-  return order != nullptr && (order->verb.contains("-sbd") || order->verb.starts_with("qdevice-"));
-}
-
-/// Keeps the gate's error unless ssh succeeds.
-void retry_over_ssh(RemoteOutcome& outcome, const HostAction& action,
-                    const RemoteOptions& options) {
-  if (outcome.error && is_new_to_gates(action)) {
-    std::vector<RemoteOutcome> again = run_remote({over_ssh(outcome.host, action)}, options);
-    if (!again.front().error) {
-      outcome = std::move(again.front());
-    }
-  }
-}
-
-/// A node of 0.2.0 has no use for the secret, and must still be able to join a cluster.
-void excuse_older_release(RemoteOutcome& outcome, const HostAction& action) {
-  const auto* const file = std::get_if<HostFile>(&action);
-  // Only the refusal of an unknown file names its label.
-  if (file != nullptr && file->label == kClusterSecretLabel && outcome.error &&
-      outcome.error->context.contains(file->label)) {
-    print_warning(outcome.host +
-                  " runs an older release and did not store the secret for remote nodes. After its "
-                  "upgrade, run: mainstay cluster authkey remote");
-    outcome.error.reset();
-  }
-}
-
 /// The error of ssh does not mention the alternative, the API server.
 void explain_ssh(RemoteOutcome& outcome) {
   constexpr int kFailureOfSsh = 255;
@@ -341,10 +307,6 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
     std::for_each(outcomes.begin(), outcomes.end(), explain_ssh);
   };
   for (RemoteOutcome& outcome : by_gates(requests, options, by_ssh)) {
-    if (way == Way::automatic) {
-      retry_over_ssh(outcome, action, options);
-    }
-    excuse_older_release(outcome, action);
     outcomes.push_back(std::move(outcome));
   }
   std::vector<RemoteOutcome> ordered;
@@ -367,13 +329,6 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
   return ordered;
 }
 
-bool is_older_release(const RemoteOutcome& outcome) {
-  // Over ssh, the old mainstay rejects the command line. The second text is that of 0.2.0's API.
-  return outcome.exit_status == kBadUsage ||
-         outcome.complaints.starts_with("unsupported node command") ||
-         outcome.complaints.starts_with("hosts do not know how to");
-}
-
 bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& what) {
   bool well = true;
   for (const RemoteOutcome& outcome : outcomes) {
@@ -390,10 +345,7 @@ int execute(const Procedure& procedure, Way way) {
     for (const std::string& line : step.announced) {
       print_notice(line);
     }
-    auto outcomes = do_everywhere(step.hosts, step.action, {}, way);
-    if (step.skips_older_releases) {
-      std::erase_if(outcomes, is_older_release);
-    }
+    const auto outcomes = do_everywhere(step.hosts, step.action, {}, way);
     for (const RemoteOutcome& outcome : outcomes) {
       if (!outcome.error && !step.done.empty()) {
         print_notice(outcome.host + ": " + step.done);

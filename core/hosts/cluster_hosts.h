@@ -60,9 +60,6 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
 /// Why a gate refuses, in its words.
 std::string reason_in(const api::HostResponse& response);
 
-/// Whether a node command has failed because the node's release does not have it.
-bool is_older_release(const RemoteOutcome& outcome);
-
 /// Runs the action on this host.
 HostOutcome do_here(const HostAction& action);
 

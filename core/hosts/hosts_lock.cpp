@@ -41,8 +41,7 @@ bool HostsLock::acquire(const Strings& hosts, Procedure checks, Way way) {
   checks.push_back({.announced = {},
                     .hosts = hosts,
                     .action = NodeCommand{"check-no-procedure", {*token}},
-                    .failure = "nothing was changed",
-                    .skips_older_releases = true});
+                    .failure = "nothing was changed"});
   if (execute(checks, way) != kDone) {
     return false;
   }

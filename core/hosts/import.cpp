@@ -39,7 +39,7 @@ std::optional<cib::Document> last_pacemaker_cib(const Strings& hosts, cib::Docum
   bool is_complete = true;
   for (const RemoteOutcome& outcome : do_everywhere(hosts, NodeCommand{"show-pacemaker-cib"},
                                                     {.max_output = cib::Document::kMaxBytes})) {
-    if (is_older_release(outcome) || (!outcome.error && outcome.output.empty())) {
+    if (!outcome.error && outcome.output.empty()) {
       continue;
     }
     auto stored = outcome.error ? Result<cib::Document>(*outcome.error)

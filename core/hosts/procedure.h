@@ -34,7 +34,6 @@ struct HostStep {
   std::string done{};     ///< unless empty, printed as "HOST: …" for each host
   std::string failure{};  ///< "unable to …", printed with the error of each host that failed
   bool may_fail = false;  ///< A failure is printed, and the next step still runs.
-  bool skips_older_releases = false;  ///< A host that does not know the verb counts as a success.
 };
 
 using Procedure = std::vector<HostStep>;

@@ -27,11 +27,8 @@ Strings repetition_of(const Invocation& invocation, Strings words, const Strings
 }
 
 HostStep step_of_record(const Strings& hosts, NodeCommand command, std::string failure) {
-  return {.announced = {},
-          .hosts = hosts,
-          .action = std::move(command),
-          .failure = std::move(failure),
-          .skips_older_releases = true};
+  return {
+      .announced = {}, .hosts = hosts, .action = std::move(command), .failure = std::move(failure)};
 }
 
 }  // namespace

@@ -30,7 +30,7 @@ struct AuditedRequest {
   std::string command;  ///< empty if the client sent none
 };
 
-/// Earlier releases ignore the command. Errors: invalid_input.
+/// Errors: invalid_input.
 std::string encode(const Request& request, const std::string& command);
 Result<AuditedRequest> decode_audited_request(std::string_view json);
 

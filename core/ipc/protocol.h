@@ -36,8 +36,7 @@ struct QueryStatus {
     membership,       ///< an empty CIB and no private attributes
   };
   Scope scope = Scope::everything;
-  std::string node = {};        ///< empty: the local node
-  bool accepts_raw_cib = true;  ///< see Reply::is_cib_raw
+  std::string node = {};  ///< empty: the local node
   /// A remote node whose cluster does not respond may reply with the state of their last contact.
   bool accepts_last_known = false;
 };

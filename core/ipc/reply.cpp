@@ -68,8 +68,8 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec("hosts", status.view.hosts);
   codec("members", status.view.members);
   codec("configured", status.view.configured);
-  codec.added("device_votes", status.view.quorum.device_votes);
-  codec.added("quorum_shrinks", status.view.quorum.shrinks);
+  codec("device_votes", status.view.quorum.device_votes);
+  codec("quorum_shrinks", status.view.quorum.shrinks);
   codec.optional("quorum_rules", status.has_quorum_rules);
   codec.optional("two_node", status.view.quorum.two_node);
   codec.optional("tie_breaker", status.view.quorum.tie_breaker);
@@ -77,7 +77,7 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec.optional("device_silent", status.is_device_silent);
   codec("dc", status.dc);
   codec("idle", status.idle);
-  codec.added("stale", status.stale);
+  codec("stale", status.stale);
   codec.optional("last_known", status.is_last_known);
   codec("in_flight", status.in_flight);
   codec("blocked", status.blocked);
@@ -85,10 +85,8 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec("notices", status.notices);
   codec("daemon_version", status.daemon_version);
   codec("private_attributes", status.private_attributes);
-  if (codec.has("fencings")) {  // 0.1.0 sends neither.
-    codec("fencings", status.fencings);
-    codec("past_fencings", status.past_fencings);
-  }
+  codec("fencings", status.fencings);
+  codec("past_fencings", status.past_fencings);
 }
 
 static void fields(Codec& codec, model::MonitorTimes& times) {
@@ -101,7 +99,7 @@ static void fields(Codec& codec, model::MonitorTimes& times) {
   codec("recent_ms", times.recent);
   codec("usual_ms", times.usual);
   codec("longest_ms", times.longest);
-  codec.added("samples_ms", times.samples_ms);
+  codec("samples_ms", times.samples_ms);
 }
 
 /// Errors of the system keep their number, ours their meaning.

@@ -31,13 +31,10 @@ static void fields(Codec& codec, cib::Edit& edit) {
 static void fields(Codec& codec, QueryStatus& query) {
   static constexpr std::array kScopes{"everything", "all-attributes", "node-attributes",
                                       "membership"};
-  if (!codec.has("scope")) {  // 0.2.0 sends none of the fields.
-    query.accepts_raw_cib = false;
-    return;
-  }
   codec("scope", Named{query.scope, kScopes, QueryStatus::Scope::everything});
   codec("node", query.node);
-  codec("raw_cib", query.accepts_raw_cib);
+  bool raw_cib = true;  // The daemon of 0.5.0 requires this key.
+  codec("raw_cib", raw_cib);
   codec.optional("last_known", query.accepts_last_known);
 }
 
@@ -61,7 +58,7 @@ static void fields(Codec& codec, WriteRecord& write) {
 }
 
 static void key_field(Codec& codec, std::string& once) {
-  codec.added("once", once);
+  codec("once", once);
   codec.require(once.size() <= kMaxKeySize,
                 "'once' is longer than " + std::to_string(kMaxKeySize) + " bytes");
 }
@@ -109,9 +106,6 @@ static void fields(Codec& codec, FenceNode& fence) {
   codec("client", fence.client);
   codec.require(fence.action == "reboot" || fence.action == "off" || fence.action == "on",
                 "'action' is '" + fence.action + "', but must be reboot, off or on");
-  if (!codec.has("delay")) {
-    return;  // 0.2.0 sends none of the other fields.
-  }
   const auto is_valid = [](Duration time) {
     return time >= Duration{0} && time <= std::chrono::hours(24);
   };

@@ -44,7 +44,7 @@ struct Withdrawal {
   std::string resource;
   std::string node;
   std::string task;
-  std::string reason;  ///< "because …"; empty if the DC runs an earlier release
+  std::string reason;  ///< "because …"; empty if it is unknown
 };
 
 struct ActionEnded {

@@ -178,9 +178,9 @@ void ClusterRole::create_controller(const model::Node& self) {
     node_.handle(controller::RecordsLoaded{std::move(stored_.records)});
   }
   const std::vector<std::string> started = node_.executor().started();
-  const auto restarted = node_.restart_file().read_after_upgrade(self.name, !started.empty());
-  // An empty record means that the last daemon has left the cluster. Earlier releases write none,
-  // but their started resources show that they ran on this boot.
+  const auto restarted = node_.restart_file().read();
+  // An empty record means that the last daemon has left the cluster. Without a record, the started
+  // resources show that a daemon ran on this boot.
   if (restarted ? !restarted->record.empty() : !started.empty()) {
     node_.handle(restarted.value_or(controller::Restarted{}));
   }

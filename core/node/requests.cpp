@@ -127,7 +127,7 @@ ipc::Reply status_reply(const ipc::QueryStatus& query, const Peer& peer, const c
   if (!peer.remote_node.empty()) {
     status.self = {0, peer.remote_node};
   }
-  ipc::Reply reply{.status = std::move(status), .is_cib_raw = query.accepts_raw_cib};
+  ipc::Reply reply{.status = std::move(status), .is_cib_raw = true};
   using Scope = ipc::QueryStatus::Scope;
   if (query.scope == Scope::membership) {
     reply.status->private_attributes.clear();

@@ -20,16 +20,8 @@ class RestartRecordFile {
   /// A failure is logged, and removes the previous record, which would be trusted.
   void save(const std::string& record);
 
-  /// 0.2.0 writes no restart record, so the package saves that daemon's CIB before it restarts the
-  /// daemon. If RestartState::upgrade_cib exists, this function converts it into the record and
-  /// removes it. Returns read(), with the time of that file. `has_started`: the executor has
-  /// records of started resources.
-  std::optional<controller::Restarted> read_after_upgrade(const std::string& node,
-                                                          bool has_started);
-
  private:
   RestartFile record_;
-  RestartFile saved_cib_;
 };
 
 }  // namespace mainstay::node

@@ -5,18 +5,12 @@
 #include <set>
 
 namespace mainstay::node {
-namespace {
-
-/// Its daemons report no version, and have level 0.
-constexpr const char* kFirstRelease = "0.1.0";
-
-}  // namespace
 
 std::string differing_versions(const controller::ClusterInfo& info) {
   std::map<std::string, std::string> by_node;
   std::set<std::string> versions;
   for (const model::Node& member : info.view.members) {
-    std::string version = info.level == 0 ? kFirstRelease : "";
+    std::string version;
     const auto reported = info.private_attributes.find(member.name);
     if (reported != info.private_attributes.end() &&
         reported->second.contains(model::kVersionAttribute)) {

@@ -41,7 +41,7 @@ Status Watchdog::open(const std::string& path, seconds timeout) {
 void Watchdog::keep_earlier_deadline() {
   const auto fed = leading_number<Duration::rep>(record_.read().value_or(""));
   if (!fed) {
-    return;  // This node never had quorum, or 0.2.0 wrote the record.
+    return;  // This node never had quorum.
   }
   const seconds left =
       timeout_ - std::chrono::floor<seconds>(system_.loop.steady() - TimePoint(Duration{*fed}));

@@ -18,10 +18,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortFacts, received)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(AgentFact, resource, agent, is_installed, exit_code, reason)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(UnitFact, unit, resource, is_enabled, triggers)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(DeviceFact, device, target, failure, is_off)
-// A node of 0.3.0 does not send untested_scripts, and one of 0.4.0 no hazards.
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(ResourceFacts, has_configuration, agents,
-                                                agents_left_out, units, devices, untested_scripts,
-                                                hazards)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResourceFacts, has_configuration, agents, agents_left_out, units,
+                                   devices, untested_scripts, hazards)
 
 template <class Value>
 std::string to_wire(const Value& value) {

@@ -7,9 +7,6 @@ namespace mainstay::planner {
 namespace {
 
 std::string why_not_fenced(const GraphAction& action, const Fencings& fencings) {
-  if (!fencings.possible) {
-    return "some nodes run an earlier release that does not support this";
-  }
   const auto running = fencings.running.find(action.node);
   if (unfences(action) && running != fencings.running.end() && running->second.action != "on") {
     return "it is being fenced";

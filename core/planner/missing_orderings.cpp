@@ -31,20 +31,15 @@ Waits for_promotions(const Draft& draft) {
   if (by_clone.empty()) {
     return {};
   }
-  for (const std::size_t index : draft.operations([](const GraphAction& action) {
-         return action.task == Task::monitor || is_reload(action.task);
-       })) {
+  for (const std::size_t index : draft.operations(
+           [](const GraphAction& action) { return is_probe(action) || is_reload(action.task); })) {
     const GraphAction& first = draft[index];
-    const bool shows_state =
-        is_probe(first) || (first.task == Task::monitor && draft.situation().reloads_hide_roles &&
-                            draft.is_unobstructed(index) && draft.can_start(index));
     const auto found = by_clone.find(model::without_number(first.resource));
     const auto is_same_instance = [&](std::size_t promotion) {
       return draft[promotion].node == first.node && draft[promotion].resource == first.resource;
     };
     if (found != by_clone.end() &&
-        (shows_state ||
-         (is_reload(first.task) && std::ranges::any_of(found->second.actions, is_same_instance)))) {
+        (is_probe(first) || std::ranges::any_of(found->second.actions, is_same_instance))) {
       found->second.after.push_back(index);
     }
   }

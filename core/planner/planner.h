@@ -11,9 +11,6 @@
 
 namespace mainstay::planner {
 
-/// An attribute of the CIB for one plan: see core/scheduler/unsupported.h.
-inline constexpr const char* kRemotesUnsupported = "remotes-unsupported";
-
 /// Runs the scheduler on a CIB.
 using Schedule = std::function<Result<model::TransitionGraph>(const cib::Document&)>;
 

@@ -33,7 +33,6 @@ struct Fencings {
     std::string id;
     std::string action;
   };
-  bool possible = true;                               ///< All members support fencing.
   std::map<std::string, Running> running{};           ///< by target
   std::map<std::string, std::string> failed{};        ///< why, by target: not tried again for now
   std::map<std::string, std::string> not_unfenced{};  ///< why a node must stay cut off
@@ -63,8 +62,6 @@ struct Situation {
   std::vector<UnseenHost> unseen_hosts{};
   /// A cluster node was lost, and its remote nodes are neither connected nor fenced yet.
   bool has_uncertain_remotes = false;
-  /// A member runs 0.3.0 or earlier, so the history shows an instance as unpromoted after a reload.
-  bool reloads_hide_roles = false;
   Fencings fencings{};
   Migrations migrations{};
 };

@@ -132,8 +132,7 @@ Indices doubtful_changes(const Draft& draft, Indices changes) {
   return changes;
 }
 
-/// A guest is probed only after its container was found. Beside an earlier release, no mark shows
-/// which resources it ran before its history was erased.
+/// A guest is probed only after its container was found. Until then, it may run any resource.
 Wait for_guests_in_use(const Draft& draft, const Uncertainty& found) {
   const std::set<std::string> containers = cib::containers_in_use(draft.document());
   Indices probes = found.unknown;
@@ -186,7 +185,7 @@ Indices probes_after_restart(const Draft& draft) {
   return probes;
 }
 
-/// Earlier releases do not mark the resources whose history a restart has erased.
+/// The probes of a restarted node restore its failures, which can change any decision.
 Waits for_restarted_nodes(const Draft& draft) {
   Indices probes = probes_after_restart(draft);
   if (probes.empty()) {

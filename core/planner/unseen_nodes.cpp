@@ -76,7 +76,7 @@ std::string unseen_text(const std::vector<std::string>& nodes) {
 Waits for_unseen_remotes(const Draft& draft) {
   const cib::Document& document = draft.document();
   const auto is_change = [](const GraphAction& action) { return changes_state(action.task); };
-  if (!document.attribute(kRemotesUnsupported).empty() || draft.own_operations(is_change).empty()) {
+  if (draft.own_operations(is_change).empty()) {
     return {};
   }
   const std::vector<cib::UnseenNode> nodes = cib::unseen_nodes(document);

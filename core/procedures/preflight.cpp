@@ -144,13 +144,6 @@ Result<CheckScope> scope_of(const Strings& words) {
 }
 
 operations::Finding unanswered(const RemoteOutcome& outcome, const Error& error) {
-  if (is_older_release(outcome)) {
-    return {Check::versions, Severity::error, outcome.host,
-            formatted("{} runs a version of mainstay that does not support 'check', so it was not "
-                      "checked",
-                      outcome.host),
-            "Upgrade mainstay on that node"};
-  }
   return {Check::access, Severity::error, outcome.host, "cannot inspect " + error.context,
           formatted("Check that the node is running, has mainstay installed, and accepts TCP port "
                     "2224 or ssh as root. To authenticate, run: mainstay host auth {}",

@@ -279,11 +279,6 @@ Result<std::vector<RebootPlan>> plan_reboots(const Snapshot& at,
 
 Status check_reboot_access(const Strings& nodes, Way way) {
   for (const RemoteOutcome& outcome : do_everywhere(nodes, NodeCommand{"boot-id"}, {}, way)) {
-    if (is_older_release(outcome)) {
-      return fail(Errc::unsupported, formatted("cannot reboot {}: its version of mainstay does not "
-                                               "support a rolling reboot. Upgrade that node first",
-                                               outcome.host));
-    }
     if (outcome.error) {
       return *outcome.error;
     }

@@ -341,7 +341,7 @@ void RemoteController::report_attributes() {
   }
   // Only the cluster has the current values. No attribute can have this one.
   const auto unknown = [](const std::string&) { return std::optional<std::string>("\n"); };
-  for (model::AttributeUpdate& update : attributes_.due(now_.steady, unknown, true)) {
+  for (model::AttributeUpdate& update : attributes_.due(now_.steady, unknown)) {
     report(controller::NodeAttribute{name_, std::move(update.name), std::move(update.value), 0,
                                      update.is_private, update.dampening});
   }

@@ -18,7 +18,7 @@ mainstay_library(scheduler
     act/graph_inputs.cpp act/interleaving.cpp act/internal_orderings.cpp act/migration.cpp
     act/node_actions.cpp act/notifications.cpp act/plan.cpp act/probe_orderings.cpp act/probes.cpp
     act/propagation.cpp act/recurring.cpp act/remote_orderings.cpp act/role_changes.cpp act/summary.cpp
-    act/transition.cpp unsupported.cpp
+    act/transition.cpp
     read/remote_marks.cpp read/unprobed.cpp
     place/colocation_shortcuts.cpp act/member_index.cpp act/open_edges.cpp used_attributes.cpp
     read/name_index.cpp read/rule_matcher.cpp

@@ -2,10 +2,7 @@
 // Error output, details and cancellation, with real agent hosts.
 #include "core/model/agent_report.h"
 
-#include <sys/socket.h>
-
 #include "core/base/words.h"
-#include "core/executor/host/server.h"
 #include "core/executor/report_publisher.h"
 #include "core/executor/reported_details.h"
 #include "core/model/agent_details.h"
@@ -160,24 +157,6 @@ TEST_F(AgentReports, APluginReportsDetails) {
   perform(request("ocf:test:Reporting", "r", "stop"));
   EXPECT_THAT(model::details_on(attributes_, "node")["r"].lines(),
               ElementsAre("fit_for_promotion=false", "summary=stopped", "lag=1"));
-}
-
-// During a package upgrade, the running daemon starts the agent hosts of the new release.
-TEST(AgentHost, SendsOnlyTheReportsThatItsDaemonCanDecode) {
-  const auto is_sent = [](std::uint64_t protocol, model::AgentReport::Kind kind) {
-    std::array<int, 2> pair{};
-    EXPECT_EQ(::socketpair(AF_UNIX, SOCK_SEQPACKET, 0, pair.data()), 0);
-    const UniqueFd host(pair[0]);
-    const UniqueFd daemon(pair[1]);
-    executor::host::speak(protocol);
-    executor::host::send_frame(host, executor::ReportFrame{1, kind, {"a=b"}});
-    char byte = 0;
-    return ::recv(daemon.get(), &byte, 1, MSG_DONTWAIT) > 0;
-  };
-  EXPECT_FALSE(is_sent(6, model::AgentReport::Kind::output));
-  EXPECT_TRUE(is_sent(7, model::AgentReport::Kind::output));
-  EXPECT_FALSE(is_sent(7, model::AgentReport::Kind::details));
-  EXPECT_TRUE(is_sent(executor::kProtocol, model::AgentReport::Kind::details));
 }
 
 TEST_F(AgentReports, ACancelledMonitorEndsEarlyAndHasNoResult) {

@@ -124,7 +124,7 @@ def stalled_join(s):
     """A daemon hangs and cannot be killed while the other nodes join. It resumes before or after they continue without it."""
     s.settings += ["unkillable=true", f"prefer={s.member()}"]
     s.maybe(0.25, "promotable=true", "group=true", "stickiness=100", "action-time=3000", s.pick("remotes=1", "fencing=fabric"))
-    s.maybe(0.1, "old-level=4 old-from=2")
+    s.maybe(0.1, "old-level=5 old-from=2")
     hung = s.member()
     others = [member for member in s.members if member != hung]
     s.lines.append(f"+30000ms {s.member()} " + s.pick("false-hint A", "resource ban A", "resource update A mark1=1", "restart --all"))
@@ -190,7 +190,7 @@ def outages(s):
     """Links and devices are missing for a while and services die early, while daemons restart and nodes fail."""
     s.settings.append("watched=true")
     s.maybe(0.4, "stickiness=100", "group=true", "promotable=true", "action-time=2000")
-    s.maybe(0.1, "old-level=4 old-from=2")
+    s.maybe(0.1, "old-level=5 old-from=2")
     resource = s.pick("A", "B") if "group=true" in s.settings else "A"
     nodes = s.members + ([s.add_outsider()[0]] if s.random.random() < 0.25 else [])
     if s.maybe(0.15, "bundle=node1"):
@@ -203,9 +203,6 @@ def outages(s):
         "node standby", "power-loss for 20000ms", "node maintenance"))
     s.random.shuffle(steps)
     s.add_steps(steps)
-    if any(setting.startswith("old-level") for setting in s.settings):
-        # Bans end by themselves only when all members support that.
-        s.lines.append(f"+100000ms {s.member()} resource cleanup")
 
 
 def healing(s):

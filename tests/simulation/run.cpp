@@ -224,10 +224,10 @@ class Run {
     const bool is_settled =
         is_complete && !world_.administrator.is_busy() && world_.oracle.is_quiet() &&
         std::ranges::all_of(lasting_checks(true), &std::string::empty, &Check::defect);
-    return first_of({{!is_complete, "a node is missing"},
-                     {!world_.causes.is_restart_seamless(),
-                      "an option or a release before 0.3.0 lets a restart move resources"},
-                     {!is_settled, "the cluster has not settled"}});
+    return first_of(
+        {{!is_complete, "a node is missing"},
+         {!world_.causes.is_restart_seamless(), "an option lets a restart move resources"},
+         {!is_settled, "the cluster has not settled"}});
   }
 
   void restart_in_quiet(Node& node) {

@@ -3,15 +3,13 @@
 
 import { redraw } from './dom.js';
 
-/** Bookmarks of version 0.2.0. */
-const OLD_NAMES = new Map([['service', 'resource'], ['host', 'node'], ['options', 'properties'], ['setup', 'configuration']]);
 
 /** @returns {Place} */
 export function place() {
   const [path, search] = location.hash.slice(1).split('?');
   try {
     const [view, name = ''] = path.split('/').map(decodeURIComponent);
-    return { view: OLD_NAMES.get(view) || view, name, query: Object.fromEntries(new URLSearchParams(search)) };
+    return { view, name, query: Object.fromEntries(new URLSearchParams(search)) };
   } catch {
     return { view: '', name: '', query: {} };
   }

@@ -42,17 +42,11 @@ Status FencingRequests::can_fence(const std::string& target) const {
   if (!cib::lists_node(node_.cib(), target) && !node_.remotes().is_remote(target)) {
     return fail(Errc::not_found, "the cluster has no node named " + target);
   }
-  if (!node_.supports(Feature::fencing)) {
-    return fail(
-        Errc::unsupported,
-        "some nodes run an earlier release that does not support fencing. Upgrade them first");
-  }
   return Done{};
 }
 
 Status FencingRequests::can_accept(const RequestFencing& event) const {
-  const bool is_other_host = event.allows_any_host && is_host_name(event.target) &&
-                             node_.supports(Feature::operator_fencing);
+  const bool is_other_host = event.allows_any_host && is_host_name(event.target);
   if (Status known = is_other_host ? Done{} : can_fence(event.target); !known) {
     return known;
   }
@@ -86,13 +80,12 @@ void FencingRequests::on(RequestFencing event) {
     return;
   }
   await(event.request, event.target);
-  node_.send(FenceRequested{
-      .id = formatted("{}/fence/{}", node_.session(), ++requests_),
-      .target = event.target,
-      .action = event.action,
-      .client = event.client,
-      .origin = node_.self().name,
-      .timing = node_.supports(Feature::operator_fencing) ? event.timing : fencing::Timing{}});
+  node_.send(FenceRequested{.id = formatted("{}/fence/{}", node_.session(), ++requests_),
+                            .target = event.target,
+                            .action = event.action,
+                            .client = event.client,
+                            .origin = node_.self().name,
+                            .timing = event.timing});
 }
 
 void FencingRequests::on(const ConfirmFencing& event) {
@@ -138,10 +131,6 @@ void FencingRequests::on(const ForgetFencings& event) {
     if (!clients_.permit(event.request, cib::may_fence(node_.cib(), target, event.user))) {
       return;
     }
-  }
-  if (!node_.supports(Feature::fencing)) {
-    node_.emit(Reply{event.request, std::nullopt, {}});  // there are none
-    return;
   }
   clients_.sent(event.request);
   node_.send(ForgetPast{event.request, event.target});

@@ -13,8 +13,6 @@ namespace mainstay::controller {
 namespace {
 
 constexpr Duration kRecordStorePause{1'000};
-constexpr const char* kRecordsUnsupported =
-    "a node runs a release that does not store the records of resources. Upgrade all nodes first";
 
 /// All instances of a clone share one record.
 std::string owner_of(const std::string& instance) {
@@ -62,9 +60,6 @@ void RecordKeeper::on(const WriteRecord& request) {
     if (!request.user.privileged) {
       return fail(Errc::permission_denied,
                   "this user cannot write a record. Run the command as root on a cluster node");
-    }
-    if (!node_.supports(Feature::records)) {
-      return fail(Errc::unsupported, kRecordsUnsupported);
     }
     if (!cib::has_resource(node_.cib(), resource)) {
       return fail(Errc::not_found, formatted("Resource '{}' does not exist", resource));
@@ -116,7 +111,7 @@ void RecordKeeper::apply(std::uint32_t from, const RecordMessage& message) {
 /// Between two admissions, members only leave. The round is therefore never repeated.
 void RecordKeeper::follow_membership() {
   records::Membership membership{.down = node_.nodes().down()};
-  if (node_.is<InCluster>() && node_.supports(Feature::records)) {
+  if (node_.is<InCluster>()) {
     membership.round = node_.nodes().admissions();
     for (const auto& [id, member] : node_.nodes().members()) {
       if (!member.leaving) {
@@ -294,8 +289,6 @@ model::RecordView RecordKeeper::view_of(const std::string& resource) const {
           .is_durable = is_durable(owner),
           .is_managed = is_managed[owner],
           .is_idle = node_.is_idle(),
-          .obstacle =
-              node_.is<InCluster>() && !node_.supports(Feature::records) ? kRecordsUnsupported : "",
           .limitation = limitation(),
           .nodes = nodes_of(owner)};
 }

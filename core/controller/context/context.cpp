@@ -30,11 +30,10 @@ Envelope Context::envelope_of(Message message) const {
   return {.session = session(), .sent = sent, .message = std::move(message)};
 }
 
-/// A join round may admit an older release before the message is delivered.
+/// During a join round, each message keeps its own place among the offers.
 std::optional<std::string> Context::packed(const Envelope& envelope) const {
   const auto* cluster = place_.in<InCluster>();
-  return cluster != nullptr && !cluster->admission ? pack(envelope, replica_.level())
-                                                   : std::nullopt;
+  return cluster != nullptr && !cluster->admission ? pack(envelope) : std::nullopt;
 }
 
 void Context::send(Message message, bool lasting) {

@@ -35,10 +35,9 @@ struct Disconnected {
 struct Resumed {};
 
 /// Given before the first view if another mainstayd ran on this boot and did not leave the cluster.
-/// `record`: its last SaveRestartRecord; empty if its release wrote none.
+/// `record`: its last SaveRestartRecord; empty if it could not write one.
 struct Restarted {
   std::string record;
-  WallTime saved = {};  ///< when the record was written
 };
 
 /// Given before the first view if no stored configuration was readable. This node then joins only a

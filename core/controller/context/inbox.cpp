@@ -24,7 +24,7 @@ std::optional<Inbox::Delivery> Inbox::decode(std::uint32_t from, const std::stri
   if (!*message) {
     return std::nullopt;
   }
-  Result<std::vector<Envelope>> envelopes = decode_all(**message, level_);
+  Result<std::vector<Envelope>> envelopes = decode_all(**message);
   if (!envelopes) {
     node_.note(LogLevel::warning, "message_refused",
                "discarded an invalid cluster message. Check that all nodes run compatible releases",

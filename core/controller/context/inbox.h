@@ -14,9 +14,7 @@ namespace mainstay::controller {
 
 class Inbox {
  public:
-  /// `level`: the highest protocol level that this node understands.
-  Inbox(Context& node, Transport& transport, int level)
-      : node_(node), transport_(transport), level_(level) {}
+  Inbox(Context& node, Transport& transport) : node_(node), transport_(transport) {}
 
   /// The messages of one payload, or of one that was sent in pieces.
   struct Delivery {
@@ -36,7 +34,6 @@ class Inbox {
  private:
   Context& node_;
   Transport& transport_;
-  int level_;
   std::deque<Delivery> deferred_;  ///< see DesignatedController::defers_messages()
   std::size_t deferred_bytes_ = 0;
 };

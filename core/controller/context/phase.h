@@ -52,12 +52,6 @@ struct Receiving {
   std::deque<std::pair<std::uint32_t, Envelope>> after = {};
 };
 
-/// A round that a member takes part in: until its end it decides nothing.
-struct Admission {
-  SyncRound round;
-  bool overdue = false;  ///< goes on before its end, as members of level 0 cannot close it
-};
-
 /// The replica here is the cluster's.
 struct InCluster {
   /// No accepted change of the configuration was unknown here when the last view began. So it stays
@@ -72,7 +66,7 @@ struct InCluster {
   /// Members that were silent when this cluster formed. Their resources are unknown.
   std::vector<std::uint32_t> unsynced_nodes = {};
   std::optional<TimePoint> silent_since = {};  ///< hosts that may know more, as the DC has seen it
-  std::optional<Admission> admission = {};
+  std::optional<SyncRound> admission = {};     ///< Until that round ends, a member decides nothing.
   /// Nothing is planned, changed or stored until this member has sent AdoptConfiguration.
   std::uint32_t configuration_from = 0;
 };

@@ -38,7 +38,7 @@ class Place {
     const auto* cluster = in<InCluster>();
     return in<LocalShutdown>() != nullptr ||
            (cluster != nullptr && !is_behind_ && cluster->configuration_from == 0 &&
-            (!cluster->admission || cluster->admission->overdue));
+            !cluster->admission);
   }
 
   void enter(Phase phase) {

@@ -130,20 +130,17 @@ std::vector<std::string> resources_on(const Offer& joiner,
 
 /// Adds the joiners' evidence of resources, fencing and remote nodes that the winner may lack.
 void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offers) {
-  const bool inherits = supports(result.level, Feature::inherited_state);
   for (const auto& [id, joiner] : result.joiners) {
     if (offers.at(id).has_been_member) {
       result.survivors.insert(id);
     }
     result.started[id] = resources_on(offers.at(id), offers);
-    if (inherits && !result.quorate && std::ranges::count(result.winners, id) == 0 &&
+    if (!result.quorate && std::ranges::count(result.winners, id) == 0 &&
         has_missed_ring(offers.at(id), result.accepted)) {
       result.suspects.insert(joiner.name);
     }
   }
-  if (inherits) {
-    result.idle_remotes = agreed_idle_remotes(offers);
-  }
+  result.idle_remotes = agreed_idle_remotes(offers);
 }
 
 }  // namespace
@@ -173,22 +170,6 @@ void SyncRound::pass_over_silent() {
   std::erase_if(members_, [this](std::uint32_t id) { return !offers_.contains(id); });
 }
 
-std::vector<std::uint32_t> SyncRound::exclude_too_old() {
-  std::vector<std::uint32_t> old;
-  if (supports(level(), Feature::remote_nodes) ||
-      !offers_.at(decide().winners.front()).uses_remotes) {
-    return old;
-  }
-  for (const std::uint32_t id : members_) {
-    if (!supports(offers_.at(id).level, Feature::remote_nodes)) {
-      old.push_back(id);
-      offers_.erase(id);
-    }
-  }
-  pass_over_silent();
-  return old;
-}
-
 bool SyncRound::has_rival(const std::vector<std::uint32_t>& seniority) const {
   return std::any_of(offers_.begin(), offers_.end(), [&](const auto& entry) {
     return !entry.second.seniority.empty() && entry.second.seniority != seniority;
@@ -213,11 +194,11 @@ void SyncRound::add_joiners(SyncResult& result) const {
       const Offer& offer = offers_.at(id);
       result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
       std::string name = offer.name;
-      while (!names.insert(name).second && supports(result.level, Feature::distinct_names)) {
+      while (!names.insert(name).second) {
         name = model::distinct_name(name, id);
       }
       result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
-      if (offer.restart && supports(result.level, Feature::seamless_restart)) {
+      if (offer.restart) {
         result.restarts[id] = *offer.restart;
       }
     }
@@ -236,13 +217,10 @@ SyncResult SyncRound::decide() const {
     if (component.offer == nullptr) {
       component.offer = &offer;
     }
-    result.levels[id] = offer.level;
     if (offer.store_lost) {
       result.without_store.insert(id);
     }
-    if (supports(result.level, Feature::store_reports)) {
-      component.accepted = std::max(component.accepted, offer.accepted);
-    }
+    component.accepted = std::max(component.accepted, offer.accepted);
     all +=
         "/" + std::to_string(id) + ":" + offer.session + ":" + std::to_string(offer.state_digest);
   }
@@ -261,18 +239,15 @@ SyncResult SyncRound::decide() const {
     }
   }
   add_joiners(result);
-  if (result.quorate || !supports(result.level, Feature::safe_unfencing)) {
+  if (result.quorate) {
     result.fenced.clear();  // a confirmed winner has newer knowledge
   }
   add_evidence(result, offers_);
-  if (supports(result.level, Feature::lineage)) {
-    choose_configuration(result, components, winner->second);
-  }
+  choose_configuration(result, components, winner->second);
   if (components.size() > 1) {
     result.sender = *std::find_if(result.seniority.begin(), result.seniority.end(), won);
   }
-  if (supports(result.level, Feature::resumed_state) && result.is_new_cluster &&
-      result.configuration_from == 0) {
+  if (result.is_new_cluster && result.configuration_from == 0) {
     resume_if_possible(result, offers_);
   }
   return result;

@@ -25,8 +25,7 @@ struct SyncResult {
   bool is_new_cluster = false;              ///< no member came from a running cluster
   cib::Accepted accepted;                   ///< see Replica
   int level = 0;                            ///< the level that all members support
-  std::map<std::uint32_t, int> levels;      ///< the level of each member
-  std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners (Feature::seamless_restart)
+  std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners
   /// Nodes that a loser has fenced. A winner that is not confirmed may be one of them.
   std::set<std::string> fenced;
   /// Joiners that an earlier cluster may have fenced while their resources kept running.
@@ -58,9 +57,6 @@ class SyncRound {
   int level() const;
   /// The round is about those who have offered.
   void pass_over_silent();
-  /// If the winners use remote nodes, removes and returns the members that do not support them.
-  /// Those lose the round by their own computation, and wait for a snapshot.
-  std::vector<std::uint32_t> exclude_too_old();
   /// Whether an offer came from another running cluster than that of `seniority`.
   bool has_rival(const std::vector<std::uint32_t>& seniority) const;
   /// Whether an offer came from a running cluster that still has this member.

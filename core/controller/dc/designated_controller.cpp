@@ -64,9 +64,8 @@ ActionBudget budget_of(const Context& node, const QuickActions& quick) {
 /// The start of a promotable instance sets its score, and the next plan may require another
 /// monitor.
 bool may_chain_monitors(const Context& node, const DispatchedAction& action) {
-  return action.task == Task::start && node.supports(Feature::chained_monitors) &&
-         !is_of_connection(action) && !action.meta.contains("promoted-max") &&
-         node.nodes().find(action.node) != nullptr;
+  return action.task == Task::start && !is_of_connection(action) &&
+         !action.meta.contains("promoted-max") && node.nodes().find(action.node) != nullptr;
 }
 
 }  // namespace
@@ -273,12 +272,11 @@ void DesignatedController::record_owed() {
   OweNotifications message;
   for (Transition& transition : term_->transitions) {
     for (Transition::Dispatch& next : transition.take_owed()) {
-      message.notifications.push_back(
-          as_dispatched(*next.action, std::move(next.key), node_.replica().level()));
+      message.notifications.push_back(as_dispatched(*next.action, std::move(next.key)));
     }
   }
   owed_.add(message.notifications);
-  if (!message.notifications.empty() && node_.supports(Feature::owed_notifications)) {
+  if (!message.notifications.empty()) {
     node_.send(std::move(message));
   }
 }
@@ -377,7 +375,7 @@ void DesignatedController::lead(const QuorumInfo& quorum_info,
   if (own.superseded) {
     own.only_probes = true;
     node_.arm(plan_timer, Duration{0});
-  } else if (!alone && !own.is_provisional && node_.supports(Feature::outages)) {
+  } else if (!alone && !own.is_provisional) {
     review_setbacks();
   }
   report(silent_hosts);
@@ -506,7 +504,6 @@ planner::Situation DesignatedController::situation(bool alone) {
                            .restarted = own.unprobed_remotes,
                            .unseen_hosts = unseen_hosts(node_),
                            .has_uncertain_remotes = holds_starts_,
-                           .reloads_hide_roles = !node_.supports(Feature::lasting_evidence),
                            .fencings = fencer_.state_for_plan(),
                            .migrations = migrations_};
   for (const auto& [id, member] : node_.nodes().members()) {
@@ -711,8 +708,8 @@ void DesignatedController::add_action(Transition& transition, Transition::Dispat
   if (is_withdrawal(action.task) && !reasons_.empty()) {
     run.reasons[next.key] = printable(reason_in(reasons_, action.resource + " " + action.node));
   }
-  run.actions.push_back(as_dispatched(action, std::move(next.key), node_.replica().level()));
-  if (is_withdrawal(action.task) && node_.supports(Feature::announced_stops)) {
+  run.actions.push_back(as_dispatched(action, std::move(next.key)));
+  if (is_withdrawal(action.task)) {
     if (const std::vector<std::string> later = transition.later_stops(action); !later.empty()) {
       run.actions.back().meta[kLaterStops] = join(later, " ");
     }
@@ -742,9 +739,7 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
   PlanReport report;
   if (const Transition* newest = own.transitions.newest()) {
     report.blocked = newest->plan().blocked;
-    if (node_.supports(Feature::named_waits)) {
-      report.waiting = newest->waits();
-    }
+    report.waiting = newest->waits();
   } else if (own.pending) {
     report.blocked = {
         "the scheduler is still computing a transition. No new action starts until it is complete"};
@@ -778,7 +773,7 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
     own.announcements = {};  // Their actions were blocked, and may run much later.
     report.waiting.clear();
   }
-  if (report.idle && node_.supports(Feature::ignored_attributes)) {
+  if (report.idle) {
     report.inputs = used_attributes().prefixes();
   }
   // The replicas advance the position of the last report themselves if its inputs are unchanged.
@@ -830,8 +825,7 @@ void DesignatedController::watch_lost() {
     const TimePoint due = since.emplace(id, node_.now().steady).first->second +
                           (is_tolerated ? kAbsenceTimeout : lost_daemon_timeout(node_.cib()));
     if (term_->given_up.contains(id) ||
-        (is_tolerated && (!node_.supports(Feature::absent_nodes) || member.session.empty() ||
-                          cib::is_absent(node_.cib(), member.name)))) {
+        (is_tolerated && (member.session.empty() || cib::is_absent(node_.cib(), member.name)))) {
       continue;
     }
     if (due <= node_.now().steady) {

@@ -59,9 +59,6 @@ std::optional<cib::Document> document_for_plan(const Context& node, bool alone) 
       cib::mark_remote_unseen(adjusted(), name);
     }
   }
-  if (!node.supports(Feature::remote_nodes) && !node.remotes().definitions().empty()) {
-    adjusted().set_attribute(planner::kRemotesUnsupported, "1");
-  }
   return copy;
 }
 

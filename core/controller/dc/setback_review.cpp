@@ -63,9 +63,6 @@ void log_step(Context& node, const model::HealingStep& step) {
 
 template <class Predicate>
 void take_steps(Context& node, const model::HealingSteps& steps, const Predicate& is_ready) {
-  if (!node.supports(Feature::self_healing)) {
-    return;
-  }
   cib::Change removals;
   for (const model::HealingStep& step : steps) {
     if (is_ready(step)) {

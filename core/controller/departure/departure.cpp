@@ -153,7 +153,7 @@ bool Departure::awaits_witness() {
 /// A member may have handed over before it received the leave message.
 bool Departure::awaits_confirmation() {
   const auto stays = [](const auto& entry) { return !entry.second.leaving; };
-  return node_.supports(Feature::resumed_state) && node_.is<InCluster>() &&
+  return node_.is<InCluster>() &&
          (std::ranges::any_of(node_.nodes().members(), stays) || !returning_nodes(node_).empty()) &&
          may_wait_for_witness();
 }
@@ -170,8 +170,7 @@ void Departure::note_leaving(std::uint32_t member) {
 
 void Departure::witness_others() {
   for (const auto& [id, member] : node_.nodes().members()) {
-    if (member.leaving && node_.supports(Feature::resumed_state) && id != node_.self().id &&
-        !has_departed()) {
+    if (member.leaving && id != node_.self().id && !has_departed()) {
       node_.send(Witnessed{id});
     }
   }

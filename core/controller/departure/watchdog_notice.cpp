@@ -19,8 +19,7 @@ constexpr Duration kWithdrawalTimeout{5'000};
 /// Only a partition with quorum may change the configuration by itself. The record is removed when
 /// maintenance begins, because the last node to stop could not store the removal on a majority.
 void WatchdogNotice::record() {
-  if (!node_.is<InCluster>() || !node_.nodes().quorum_info().quorate ||
-      !node_.supports(Feature::heartbeats)) {
+  if (!node_.is<InCluster>() || !node_.nodes().quorum_info().quorate) {
     return;
   }
   std::optional<std::string> timeout = attributes_.watchdog();
@@ -51,7 +50,7 @@ void WatchdogNotice::follow_maintenance() {
 
 bool WatchdogNotice::withdraw() {
   if (!withdraws_until_) {
-    if (!node_.is<InCluster>() || !attributes_.watchdog() || !node_.supports(Feature::heartbeats) ||
+    if (!node_.is<InCluster>() || !attributes_.watchdog() ||
         !cib::may_run_resources(node_.cib(), node_.self().name)) {
       return true;
     }

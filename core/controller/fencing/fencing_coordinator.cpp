@@ -144,10 +144,8 @@ bool FencingCoordinator::has_ended(const std::string& target, const Pause& pause
 }
 
 planner::Fencings FencingCoordinator::state_for_plan() {
-  planner::Fencings fencings{.possible = node_.supports(Feature::fencing),
-                             .running = {},
-                             .failed = {},
-                             .not_unfenced = reasons_against_unfencing()};
+  planner::Fencings fencings{
+      .running = {}, .failed = {}, .not_unfenced = reasons_against_unfencing()};
   for (const auto& [target, fencing] : node_.fencings().running()) {
     fencings.running[target] = {fencing.id, fencing.action};
   }
@@ -240,7 +238,7 @@ void FencingCoordinator::advance() {
 bool FencingCoordinator::may_run_on_target(const fencing::Fencing& fencing) const {
   const bool is_alone = node_.nodes().seniority().size() == 1;
   if (fencing.client != kCluster) {
-    return node_.supports(Feature::operator_fencing) && (is_alone || fencing.action == "on");
+    return is_alone || fencing.action == "on";
   }
   return is_alone && fencing.action == "reboot" &&
          (regains_quorum_alone(node_.view()) || ignores_quorum(node_.cib()));
@@ -255,7 +253,6 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
   Result<fencing::FencingConfig> config =
       fencing::read_fencing_config(node_.cib(), fencing.target, node_.now().local());
   if (config) {
-    config->defers_power_on = node_.supports(Feature::deferred_power_on);
     config->is_target_remote = node_.remotes().is_remote(fencing.target);
     if (unfences && keeps_its_access(node_.replica(), fencing.target)) {
       config->devices.clear();
@@ -264,7 +261,6 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
     if (config->by_operator) {
       config->delay = Duration{0};  // an operator has decided who is to survive
     }
-    config->runs_automatic_on = config->by_operator && node_.supports(Feature::operator_fencing);
     if (!config->is_target_remote && may_run_on_target(fencing)) {
       fencing::add_target_as_executor(*config, fencing.target);
     }
@@ -477,7 +473,7 @@ model::ActionRequest FencingCoordinator::request_for(const fencing::Fencing& fen
       request.meta[agent::kNodeIdMeta] = std::to_string(node.id);
     }
   }
-  if (attempt.action == "reboot" && node_.supports(Feature::deferred_power_on)) {
+  if (attempt.action == "reboot") {
     request.meta[agent::kDefersPowerOnMeta] = "true";
   }
   for (const fencing::Attempt& earlier : fencing.attempts) {
@@ -503,7 +499,7 @@ void FencingCoordinator::begin_step(PendingStep& step) {
   }
   FenceStepEnded ended{
       .id = step.id, .number = step.number, .outcome = fencing::Outcome::failed, .reason = {}};
-  // A 0.2.0 coordinator may order a watchdog step without the delay.
+  // A longer watchdog timeout may have been configured since the step was ordered.
   if (device == nullptr ||
       attempt.delay < fencing::delay_of(*device, step.target, attempt.action, 0)) {
     ended.reason = "the fence device is no longer configured";
@@ -541,7 +537,7 @@ std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
     ended.reason = ended.reason.empty() ? "timed out" : "timed out: " + ended.reason;
   } else if (succeeded) {
     ended.outcome = fencing::Outcome::succeeded;
-  } else if (node_.supports(Feature::operator_fencing)) {
+  } else {
     ended.declined = outcome.exit_code == model::kOcfErrUnimplemented ||
                      outcome.exit_code == model::kOcfErrInstalled;
   }

@@ -17,7 +17,7 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
   parts_.replica.apply(message, sent);
   parts_.history.record_withdrawals(message);
   for (const DispatchedAction& action : message.actions) {
-    const bool is_check = is_node_check(action) && node_.supports(Feature::outages);
+    const bool is_check = is_node_check(action);
     const bool waits = is_check || node_.in_flight().contains(action.key);
     if (parts_.dc.delivered(action) && !waits) {
       // Any other action was dropped because its node is not a member, and has not happened.
@@ -30,7 +30,7 @@ void ActionHandler::apply(WallTime sent, const RunActions& message) {
     if (only_changes_status(action)) {
       parts_.sessions.align(action.node);
     }
-    if (waits && !(is_of_connection(action) && node_.supports(Feature::remote_nodes))) {
+    if (waits && !is_of_connection(action)) {
       dispatch(action, is_check);
     }
   }
@@ -46,9 +46,6 @@ void ActionHandler::dispatch(const DispatchedAction& action, bool is_check) {
     parts_.sessions.send(action.node, link::Run{action});
   }
   if (!is_check) {
-    if (parts_.migrations.take_overlooked(action)) {
-      node_.send_edit({cib::history_removal(node_.self().name, action.resource)});
-    }
     parts_.migrations.note_action(action);
   }
   if (action.node == node_.self().name) {
@@ -88,7 +85,7 @@ void ActionHandler::note_result(const OperationResult& result) {
   if (!result.exit_reason.empty()) {
     fields.emplace_back("reason", result.exit_reason);
   }
-  if (result.failure_kind == model::FailureKind::impaired && node_.supports(Feature::outages)) {
+  if (result.failure_kind == model::FailureKind::impaired) {
     node_.note(LogLevel::warning, "resource_impaired",
                "a resource is active, but its node lacks something that it requires",
                std::move(fields));
@@ -103,7 +100,7 @@ void ActionHandler::note_result(const OperationResult& result) {
 /// recorded with that role, so that the monitor reports the failure and its on-fail applies.
 std::optional<int> ActionHandler::lost_role(const OperationResult& result) const {
   const DispatchedAction& action = result.action;
-  if (!is_probe(action) || !node_.supports(Feature::resumed_state) ||
+  if (!is_probe(action) ||
       !(is_expected(result, model::kOcfNotRunning) || is_expected(result, model::kOcfOk))) {
     return std::nullopt;
   }
@@ -112,9 +109,7 @@ std::optional<int> ActionHandler::lost_role(const OperationResult& result) const
 }
 
 void ActionHandler::apply(WallTime sent, const OperationResult& message) {
-  if (!node_.supports(Feature::outages)) {
-    record(sent, message);
-  } else if (is_node_check(message.action)) {
+  if (is_node_check(message.action)) {
     parts_.dc.take_check(message);
   } else {
     const auto has_outage = [&] {
@@ -167,8 +162,7 @@ void ActionHandler::apply(const OperationCancelled& message) {
 
 void ActionHandler::apply(WallTime sent, const OperationLost& message) {
   const auto lost = node_.in_flight().find(message.key);
-  if (lost != node_.in_flight().end() && is_of_connection(lost->second) &&
-      node_.supports(Feature::remote_nodes)) {
+  if (lost != node_.in_flight().end() && is_of_connection(lost->second)) {
     return;  // It ends with the search for its node, or with the actions there.
   }
   if (lost != node_.in_flight().end()) {

@@ -115,8 +115,7 @@ bool AttributeHandler::write(const ChangeAttribute& event) {
   model::AttributeUpdate update = event.update;
   update.dampening = std::min(dampening_of(update, node_.replica()), kMaxDampening);
   const bool is_dampened = update.dampening > Duration{0};
-  const bool cluster_dampens = node_.supports(Feature::shared_dampening) && !update.is_private &&
-                               !node_.attributes().is_private(update.name);
+  const bool cluster_dampens = !update.is_private && !node_.attributes().is_private(update.name);
   // An agent repeats its value in every monitor, which must not restart the delay.
   const bool is_repeated = node_.attributes().latest(node, update.name) == update.value;
   const bool is_own = node == node_.self().name;

@@ -48,52 +48,19 @@ std::string change_summary(const SwapCib&) {
 }  // namespace
 
 void ChangeHandler::on(const ChangeCib& event) {
-  const auto changed = [&] {
-    cib::Document copy = node_.cib();
-    static_cast<void>(copy.apply(event.change, event.origin, node_.now().wall));
-    return copy;
-  };
   if (parts_.clients.accept(event) &&
-      parts_.clients.permit(event.request, cib::may_apply(node_.cib(), event.change, event.user)) &&
-      parts_.clients.permit(event.request, check_new_remotes(changed))) {
+      parts_.clients.permit(event.request, cib::may_apply(node_.cib(), event.change, event.user))) {
     parts_.clients.sent(event.request);
     node_.send(EditCib{event.request, event.change, event.origin, event.once});
   }
 }
 
 void ChangeHandler::on(const ReplaceCib& event) {
-  const auto changed = [&] { return cib::Document::parse(event.xml, "the new CIB"); };
   if (parts_.clients.accept(event) &&
-      parts_.clients.permit(event.request, cib::may_replace(node_.cib(), event.xml, event.user)) &&
-      parts_.clients.permit(event.request, check_new_remotes(changed))) {
+      parts_.clients.permit(event.request, cib::may_replace(node_.cib(), event.xml, event.user))) {
     parts_.clients.sent(event.request);
     node_.send(SwapCib{event.request, event.xml, event.origin});
   }
-}
-
-/// An earlier release would run Pacemaker's script for the connection, and fence the node.
-Status ChangeHandler::check_new_remotes(
-    const std::function<Result<cib::Document>()>& changed) const {
-  if (node_.supports(Feature::remote_nodes)) {
-    return Done{};
-  }
-  const Result<cib::Document> after = changed();
-  std::vector<std::string> old;
-  for (const auto& [id, level] : parts_.join.member_levels()) {
-    if (!supports(level, Feature::remote_nodes)) {
-      old.push_back(node_.name_of(id));
-    }
-  }
-  for (const auto& [name, definition] :
-       after ? cib::remote_definitions(*after) : cib::RemoteDefinitions{}) {
-    if (!node_.remotes().definitions().contains(name)) {
-      return fail(Errc::unsupported,
-                  formatted("cannot add {}: remote nodes, guest nodes and bundles require this "
-                            "release on all nodes. Upgrade {} first",
-                            name, join(old, ", ")));
-    }
-  }
-  return Done{};
 }
 
 void ChangeHandler::answer_change(std::uint32_t from, std::uint64_t request, const Status& done,

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 
 #include "core/controller/context/history.h"
 #include "core/controller/handlers/local_actions.h"
@@ -32,7 +31,6 @@ class ChangeHandler {
   void apply(std::uint32_t from, WallTime sent, const AdoptConfiguration& message);
 
  private:
-  Status check_new_remotes(const std::function<Result<cib::Document>()>& changed) const;
   template <class Request>
   Status apply_and_record(std::uint32_t from, WallTime sent, const Request& message);
   void answer_change(std::uint32_t from, std::uint64_t request, const Status& done,

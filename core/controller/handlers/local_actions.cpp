@@ -159,19 +159,12 @@ void LocalActions::finished(const model::ActionOutcome& outcome) {
     parts_.migrations.note_settled_here(result->action.resource);
   }
   if (result && (node_.is<InCluster>() || node_.is<LocalShutdown>())) {
-    if (!node_.supports(Feature::full_history)) {
-      result->kinds.reset();
-    }
     report(std::move(*result));
   }
 }
 
 /// No plan probes a deleted resource whose history was erased, by a join or by a refresh.
 void LocalActions::probe_forgotten(const std::vector<std::string>& started) {
-  if (!node_.supports(Feature::lasting_evidence) &&
-      cib::may_hide_resources(node_.cib(), node_.self().name)) {
-    probe_hidden(started);
-  }
   for (const std::string& resource : cib::undefined_resources(node_.cib(), started)) {
     if (cib::has_history(node_.cib(), node_.self().name, resource) ||
         cib::awaits_release(node_.cib(), node_.self().name, resource)) {
@@ -179,24 +172,6 @@ void LocalActions::probe_forgotten(const std::vector<std::string>& started) {
     }
     node_.emit(parts_.local.order(probe_of_started(resource, node_.self().name, "0:0:7:" + uuid_),
                                   node_.now().steady));
-  }
-}
-
-/// A cluster with an earlier release keeps no evidence of erased history. Its DC does not act on a
-/// resource that has an action in flight, and the empty edit makes it plan again. It may restart
-/// that resource's dependents meanwhile, so a node that is probed anyway must not do this.
-void LocalActions::probe_hidden(const std::vector<std::string>& started) {
-  constexpr std::uint64_t kFirstKey = 1'000'000;  // RemoteSessions uses the lower ones.
-  RunActions probes;
-  for (const std::string& resource : started) {
-    if (!cib::has_history(node_.cib(), node_.self().name, resource)) {
-      probes.actions.push_back(probe_of_started(
-          resource, node_.self().name, formatted("{}:0:7:{}", kFirstKey + ++own_probes_, uuid_)));
-    }
-  }
-  if (!probes.actions.empty()) {
-    node_.send(std::move(probes));
-    node_.send_edit({});
   }
 }
 

@@ -50,15 +50,13 @@ class LocalActions {
   void report(OperationResult result);
   void hand_back(const std::vector<DispatchedAction>& monitors);
   Duration patience_of(const OperationResult& result) const;
-  void probe_hidden(const std::vector<std::string>& started);
   void forget_missing_agents();
 
   Context& node_;
   Parts parts_;
   std::string uuid_;
   ChainedMonitors chained_;
-  TimePoint last_begun_{};  ///< when an action last began
-  std::uint64_t own_probes_ = 0;
+  TimePoint last_begun_{};                              ///< when an action last began
   std::optional<std::uint64_t> agents_changed_before_;  ///< that Barrier
 };
 

@@ -69,8 +69,7 @@ std::set<std::string> suspected_joiners(const Replica& replica, const SyncResult
 /// it. Only a new fencing proves that such a node is cut off.
 void learn_of_fencings(Replica& replica, const SyncResult& result, std::set<std::string> suspects) {
   std::set<std::string> fenced = result.fenced;
-  if (replica.supports(Feature::inherited_state) && !fenced.empty() &&
-      cib::uses_unfencing(replica.document())) {
+  if (!fenced.empty() && cib::uses_unfencing(replica.document())) {
     for (const auto& [id, member] : replica.nodes().members()) {
       if (!result.joiners.contains(id) && fenced.erase(member.name) > 0) {
         suspects.insert(member.name);
@@ -138,7 +137,7 @@ void Join::change_view(const model::View& view) {
   const bool somebody_new = std::any_of(
       node_.view().members.begin(), node_.view().members.end(),
       [this](const model::Member& member) { return !node_.nodes().members().contains(member.id); });
-  if (cluster == nullptr || cluster->admission || somebody_new || after_gap || can_raise_level()) {
+  if (cluster == nullptr || cluster->admission || somebody_new || after_gap) {
     const bool is_restart_possible =
         std::ranges::any_of(before.members, [&](const model::Member& member) {
           return !std::ranges::contains(remaining, member.id) && lists_host(view.hosts, member.id);
@@ -151,9 +150,7 @@ void Join::remove_members(const std::vector<std::uint32_t>& gone) {
   InCluster& cluster = *parts_.place.in<InCluster>();
   for (const std::uint32_t id : gone) {
     parts_.storage.forget(id);
-    if (node_.supports(Feature::owed_notifications)) {
-      parts_.dc.take_owed({unconfirmed_notifications(node_.in_flight(), node_.name_of(id))});
-    }
+    parts_.dc.take_owed({unconfirmed_notifications(node_.in_flight(), node_.name_of(id))});
     cluster.configuration_from = cluster.configuration_from == id ? 0 : cluster.configuration_from;
   }
   parts_.replica.depart(gone);
@@ -184,19 +181,10 @@ void Join::drop_silent(const MemberSilent& silent) {
 void Join::rejoin_after_stall() {
   const model::View view = node_.view();
   if (const std::optional<RestartRecord>& record = parts_.recorder.saved()) {
-    parts_.predecessor.take_over(*record, node_.now().wall);
+    parts_.predecessor.take_over(*record);
   }
   leave_cluster({}, "mainstayd was stalled, and joins the cluster again");
   change_view(view);
-}
-
-/// The level changes only in a round, so one is due when the last member of an older release left.
-bool Join::can_raise_level() const {
-  return std::all_of(
-      node_.view().members.begin(), node_.view().members.end(), [this](const model::Node& member) {
-        const auto level = member_levels_.find(member.id);
-        return level != member_levels_.end() && level->second > node_.replica().level();
-      });
 }
 
 void Join::disconnect(const Disconnected& event) {
@@ -300,10 +288,9 @@ Offer Join::make_offer() const {
       .has_been_member = node_.place().was_in_cluster() || parts_.predecessor.exists(),
       .idle_remotes = parts_.predecessor.idle_remotes_to_offer(),
       .migrations = parts_.migrations.all(),
-      .lineage = supports(level_, Feature::lineage) && !has_no_configuration(node_.replica())
-                     ? node_.replica().configurations().lineage()
-                     : cib::Lineage(),
-      .is_forced = supports(level_, Feature::lineage) && parts_.authority.is_forced()};
+      .lineage = has_no_configuration(node_.replica()) ? cib::Lineage()
+                                                       : node_.replica().configurations().lineage(),
+      .is_forced = parts_.authority.is_forced()};
 }
 
 /// The round under way, if any.
@@ -312,14 +299,14 @@ SyncRound* Join::round() {
     return &joining->round;
   }
   auto* cluster = parts_.place.in<InCluster>();
-  return cluster != nullptr && cluster->admission ? &cluster->admission->round : nullptr;
+  return cluster != nullptr && cluster->admission ? &*cluster->admission : nullptr;
 }
 
 void Join::begin_round(std::uint64_t ballot, bool is_restart_possible) {
   ballot_ = ballot;
   SyncRound round(ballot, ids_of(node_.view().members));
   if (auto* cluster = parts_.place.in<InCluster>()) {
-    cluster->admission = Admission{std::move(round)};
+    cluster->admission = std::move(round);
     node_.send(make_offer());
     node_.arm(Timer::sync_watch, kSyncTimeout);
   } else {
@@ -416,8 +403,7 @@ void Join::end_round(const EndRound& end) {
     const std::vector<std::uint32_t> silent = open->silent();
     open->pass_over_silent();
     conclude_round(silent);
-  } else if (is_silent && (is_ended || node_.place().is_behind()) &&
-             supports(level_, Feature::silent_members)) {
+  } else if (is_silent && (is_ended || node_.place().is_behind())) {
     // The late offer of this node must not complete a round that has ended for the others. After a
     // stall, they may not have seen its ballot.
     node_.is<InCluster>() ? rejoin_after_stall() : begin_round(ballot_ + 1);
@@ -425,15 +411,11 @@ void Join::end_round(const EndRound& end) {
 }
 
 void Join::conclude_round(std::vector<std::uint32_t> silent) {
-  too_old_ = supports(level_, Feature::remote_nodes) ? round()->exclude_too_old()
-                                                     : std::vector<std::uint32_t>{};
-  silent.insert(silent.end(), too_old_.begin(), too_old_.end());
   const SyncResult result = round()->decide();
   if (parts_.authority.awaits_configuration() &&
       std::ranges::contains(result.winners, node_.self().id)) {
     return;  // an empty configuration would stop every resource; sync_overdue() tries again
   }
-  member_levels_ = result.levels;
   parts_.authority.set_members_without_store(result.without_store);
   if (!result.idle_remotes.empty()) {
     parts_.predecessor.discard_idle_remotes();
@@ -475,7 +457,7 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   std::set<std::string> suspects = suspected_joiners(parts_.replica, result);
   parts_.replica.admit(result.joiners, result.seniority, result.level, result.accepted,
                        result.restarts, result.started);
-  if (result.is_new_cluster && supports(result.level, Feature::lineage)) {
+  if (result.is_new_cluster) {
     parts_.replica.set_lineage(result.lineage);
   }
   for (const auto& [id, member] : result.joiners) {
@@ -512,7 +494,6 @@ void Join::reset_joiner(const Member& self) {
   }
   parts_.departure.start_over();
   node_.emit(parts_.local.abandon());
-  parts_.predecessor.restore_attributes(member_levels_);
 }
 
 void Join::lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes) {
@@ -635,7 +616,7 @@ void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> unsynced_nod
                                .confirmed = knows_all,
                                .unsynced_nodes = std::move(unsynced_nodes),
                                .configuration_from = configuration_from});
-  parts_.predecessor.complete(member_levels_);
+  parts_.predecessor.complete();
   for (const auto& [key, action] : node_.in_flight()) {
     parts_.migrations.note_action(action);
   }
@@ -669,7 +650,8 @@ void Join::sync_overdue() {
   } else if (round() != nullptr) {
     if (!is_closing && node_.is<Joining>() &&
         round()->silent().size() + 1 == node_.view().members.size()) {
-      // Members of the first release that saw no node arrive ignore a newcomer's low ballots.
+      // Members that have missed the arrival of this node ignore a ballot below that of their
+      // round.
       begin_round(ballot_ + kFarAhead);
     }
     node_.arm(Timer::sync_watch, kSyncTimeout);
@@ -685,10 +667,9 @@ bool Join::may_close(const SyncRound& round) const {
       return std::ranges::contains(node_.nodes().seniority(), id);
     });
   }
-  return supports(round.level(), Feature::silent_members) &&
-         std::ranges::all_of(silent, [&](std::uint32_t id) {
-           return timeouts_.at(id) >= kMaxTimeouts && !round.is_in_offered_cluster(id);
-         });
+  return std::ranges::all_of(silent, [&](std::uint32_t id) {
+    return timeouts_.at(id) >= kMaxTimeouts && !round.is_in_offered_cluster(id);
+  });
 }
 
 /// Returns whether the round is about to end without the silent members.
@@ -705,11 +686,7 @@ bool Join::go_on_without_silent() {
              {{"silent", names}});
   const bool closes = may_close(*round());
   if (closes) {
-    if (supports(round()->level(), Feature::closable_rounds)) {
-      node_.send(EndRound{ballot_});
-    } else {
-      parts_.place.in<InCluster>()->admission->overdue = true;
-    }
+    node_.send(EndRound{ballot_});
   }
   if (!node_.synced()) {
     parts_.clients.refuse_held(
@@ -728,7 +705,7 @@ void Join::check(Invariants& invariants) const {
     invariants.require(joining->round.ballot() == ballot_, "a node takes part in the latest round");
   }
   if (const auto* cluster = parts_.place.in<InCluster>()) {
-    invariants.require(!cluster->admission || cluster->admission->round.ballot() == ballot_,
+    invariants.require(!cluster->admission || cluster->admission->ballot() == ballot_,
                        "a member takes part in the latest round");
     invariants.require(cluster->configuration_from == 0 ||
                            node_.nodes().members().contains(cluster->configuration_from),

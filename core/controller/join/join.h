@@ -69,8 +69,6 @@ class Join {
   /// For Timer::sync_watch.
   void sync_overdue();
 
-  /// As offered in the last round.
-  const std::map<std::uint32_t, int>& member_levels() const { return member_levels_; }
   /// For `status`: the members that the last round has not admitted.
   std::vector<std::string> notices() const;
 
@@ -83,7 +81,6 @@ class Join {
   void reset_joiner(const Member& self);
   bool all_hosts_are_there() const;
   bool can_resume() const;
-  bool can_raise_level() const;
   Offer make_offer() const;
   std::vector<std::string> started_to_offer() const;
   void log_host_changes(const model::View& before);
@@ -104,8 +101,7 @@ class Join {
   Parts parts_;
   std::string instance_;
   int level_;
-  std::uint64_t ballot_ = 0;  ///< highest seen
-  std::map<std::uint32_t, int> member_levels_;
+  std::uint64_t ballot_ = 0;               ///< highest seen
   std::map<std::uint32_t, int> timeouts_;  ///< of rounds, since each member's last offer
   std::vector<std::uint32_t> too_old_;
 };

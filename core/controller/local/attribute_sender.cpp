@@ -14,11 +14,6 @@ std::optional<std::string> AttributeSender::watchdog() const {
 }
 
 void AttributeSender::set(const model::AttributeUpdate& update) {
-  // An earlier release would log each change, and disclose the text to users whom ACLs restrict.
-  if (update.value && model::is_agent_report(update.name, model::AgentReport::Kind::details) &&
-      !node_.supports(Feature::agent_details)) {
-    return;
-  }
   if (!own_.set(update, node_.now().steady)) {
     node_.note(LogLevel::warning, "too_many_attributes",
                "cannot set a transient node attribute: this node has too many attributes",
@@ -34,8 +29,7 @@ void AttributeSender::send_due() {
   const auto known = [this](const std::string& name) {
     return node_.attributes().latest(node_.self().name, name);
   };
-  for (model::AttributeUpdate& update :
-       own_.due(node_.now().steady, known, node_.supports(Feature::shared_dampening))) {
+  for (model::AttributeUpdate& update : own_.due(node_.now().steady, known)) {
     node_.send(NodeAttribute{node_.self().name, std::move(update.name), std::move(update.value), 0,
                              update.is_private, std::min(update.dampening, kMaxDampening)});
   }

@@ -33,12 +33,11 @@ void OwnAttributes::adopt(const std::string& name, const std::optional<std::stri
   }
 }
 
-std::vector<model::AttributeUpdate> OwnAttributes::due(TimePoint now, const Known& known,
-                                                       bool cluster_dampens) {
+std::vector<model::AttributeUpdate> OwnAttributes::due(TimePoint now, const Known& known) {
   std::vector<model::AttributeUpdate> told;
   for (auto one = all_.begin(); one != all_.end();) {
     auto& [name, wanted] = *one;
-    const bool delegates = cluster_dampens && !wanted.is_private;
+    const bool delegates = !wanted.is_private;
     if (wanted.due && (delegates || *wanted.due <= now)) {
       wanted.due.reset();
       const Duration dampening = std::exchange(wanted.dampening, Duration{0});

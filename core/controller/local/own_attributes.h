@@ -30,9 +30,8 @@ class OwnAttributes {
   /// Somebody else has changed it for this node: that value is this node's from now on.
   void adopt(const std::string& name, const std::optional<std::string>& value, bool is_private);
   /// What is to be told now: waited for long enough, and not what was told or is known.
-  /// With `cluster_dampens`, a value for the CIB is due immediately and carries its dampening.
-  std::vector<model::AttributeUpdate> due(TimePoint now, const Known& known,
-                                          bool cluster_dampens = false);
+  /// A value for the CIB is due immediately and carries its dampening.
+  std::vector<model::AttributeUpdate> due(TimePoint now, const Known& known);
   /// The value that was set last; none if it is not set.
   std::optional<std::string> value(const std::string& name) const {
     const auto found = all_.find(name);

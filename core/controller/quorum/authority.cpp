@@ -90,7 +90,7 @@ QuorumInfo Authority::expected_quorum_info() {
       quorum_info.configured.push_back({member.first, member.second.name});
     }
   }
-  if (node_.supports(Feature::store_reports) && is_confirmed()) {
+  if (is_confirmed()) {
     quorum_info.ring = node_.view().ring_seq;
   }
   return quorum_info;
@@ -100,11 +100,11 @@ bool Authority::accept(const QuorumInfo& quorum_info) {
   const bool of_this_view = std::ranges::equal(quorum_info.hosts, node_.view().hosts, {},
                                                &model::Node::id, &model::Node::id);
   const auto* cluster = place_.in<InCluster>();
-  const bool admits = cluster != nullptr && cluster->admission && !cluster->admission->overdue;
-  if ((!of_this_view || admits) && node_.supports(Feature::view_bound_quorum_info)) {
+  const bool admits = cluster != nullptr && cluster->admission;
+  if (!of_this_view || admits) {
     return false;  // The members have changed since, and the DC sends a new QuorumInfo.
   }
-  if (cluster != nullptr && !admits) {
+  if (cluster != nullptr) {
     take_authority_from(quorum_info);
   }
   return true;
@@ -115,8 +115,7 @@ void Authority::take_authority_from(const QuorumInfo& quorum_info) {
   // Its cluster has a past, so the empty store may have had a change that the others lack.
   store_lost_ =
       store_lost_ || (began_empty_ && node_.replica().configurations().accepted().ring > 0);
-  cluster.confirmed =
-      node_.supports(Feature::store_reports) ? quorum_info.ring.has_value() : quorum_info.quorate;
+  cluster.confirmed = quorum_info.ring.has_value();
   if (!quorum_info.quorate) {
     return;
   }
@@ -191,14 +190,13 @@ std::vector<std::string> Authority::notices() const {
                 join(missing, ", "))};
 }
 
-/// Members of the first release, or with a short timeout, immediately start what ran here.
+/// With a short timeout, the other members immediately start what ran here.
 bool Authority::may_restart() const {
   if (!place_.was_in_cluster()) {
     return !node_.is<LocalShutdown>();  // The next daemon finds what this one has found.
   }
   return node_.is<InCluster>() &&
-         (node_.view().members.size() == 1 || (node_.supports(Feature::lost_daemon_grace) &&
-                                               lost_daemon_timeout(node_.cib()) >= kRestart));
+         (node_.view().members.size() == 1 || lost_daemon_timeout(node_.cib()) >= kRestart);
 }
 
 }  // namespace mainstay::controller

@@ -15,12 +15,10 @@ constexpr Duration kShortestSilence{5'000};  ///< that makes the status stale
 
 /// While corosync forms no ring, it reports nothing. Only a message that does not return shows it.
 void Contact::beat() {
-  // A watchdog depends on heartbeats in every phase, and 0.2.0 accepts them.
+  // A watchdog depends on heartbeats in every phase.
   const bool feeds_watchdog = attributes_.watchdog().has_value();
   const bool is_wanted =
-      node_.is<InCluster>()
-          ? node_.supports(feeds_watchdog ? Feature::fencing : Feature::heartbeats)
-          : feeds_watchdog && (node_.is<Joining>() || node_.is<Receiving>());
+      node_.is<InCluster>() || (feeds_watchdog && (node_.is<Joining>() || node_.is<Receiving>()));
   if (is_wanted && !heartbeat_sent_) {
     heartbeat_sent_ = node_.now();
     node_.send(Barrier{++echoes_});

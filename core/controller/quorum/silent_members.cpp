@@ -19,8 +19,7 @@ constexpr Duration kEarliestFencing{35'000};
 void SilentMembers::heartbeat_returned() {
   const TimePoint now = node_.now().steady;
   const Duration passed = std::min(now - std::exchange(last_heartbeat_, now), kLongestBeat);
-  if (!node_.is<InCluster>() || node_.place().is_behind() ||
-      !node_.supports(Feature::silent_members)) {
+  if (!node_.is<InCluster>() || node_.place().is_behind()) {
     silences_.clear();
     return;
   }

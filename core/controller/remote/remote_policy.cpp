@@ -154,9 +154,8 @@ std::optional<Duration> search_timeout(const Replica& replica, const std::string
     // A node that was never connected has no history to keep. Its start may have ended with its
     // owner's daemon, so the search must end instead.
     if (replica.remotes().tolerates_loss(name) && !node.life.empty()) {
-      const bool is_due = replica.supports(Feature::absent_nodes) &&
-                          replica.remotes().can_become_absent(name) &&
-                          !cib::is_absent(replica.document(), name);
+      const bool is_due =
+          replica.remotes().can_become_absent(name) && !cib::is_absent(replica.document(), name);
       return is_due ? std::optional(kAbsenceTimeout) : std::nullopt;
     }
   }
@@ -190,11 +189,6 @@ std::optional<Message> checked_report(const Replica& replica, const std::string&
 
 std::vector<std::string> remote_notices(const Replica& replica) {
   std::vector<std::string> notices;
-  if (!replica.supports(Feature::remote_nodes) && !replica.nodes().members().empty() &&
-      !replica.remotes().definitions().empty()) {
-    notices.emplace_back(
-        "remote nodes, guest nodes and bundles do not start while a node runs an earlier release");
-  }
   std::size_t count = 0;
   for (const auto& [name, node] : replica.remotes().all()) {
     if (std::string notice = notice_about(name, node);

@@ -16,9 +16,9 @@ namespace {
 
 /// A probe leaves no pending entry, which would stand for a result that does not exist yet. A
 /// chained monitor may never run.
-bool leaves_pending_entry(const DispatchedAction& action, int level) {
+bool leaves_pending_entry(const DispatchedAction& action) {
   const auto wanted = action.meta.find("record-pending");
-  return !is_probe(action) && !(is_chained(action) && supports(level, Feature::chained_monitors)) &&
+  return !is_probe(action) && !is_chained(action) &&
          (wanted == action.meta.end() || wanted->second != "false");
 }
 
@@ -39,23 +39,19 @@ bool Actions::has_any_on(const std::string& node) const {
 }
 
 void Actions::begin(const DispatchedAction& action, WallTime sent) {
-  if (is_reload(action.task) && cib_.supports(Feature::lasting_evidence)) {
+  if (is_reload(action.task)) {
     cib::keep_role(cib_.document(), action.node, action.resource);
   }
   evidence_.note_arrival(action);
-  DispatchedAction& kept = in_flight_[action.key] = action;
-  if (!cib_.supports(Feature::full_history)) {
-    kept.own_parameters.reset();
-  }
+  add(action);
   record_pending(action, sent);
 }
 
 void Actions::record_pending(const DispatchedAction& action, WallTime sent) {
-  if (action.resource.empty() || action.task == Task::cancel ||
-      !leaves_pending_entry(action, cib_.level())) {
+  if (action.resource.empty() || action.task == Task::cancel || !leaves_pending_entry(action)) {
     return;
   }
-  cib::OperationRecord record = pending_record(action, cib_.level());
+  cib::OperationRecord record = pending_record(action);
   record.last_rc_change = sent;
   cib::record_operation(cib_.document(), record);
 }
@@ -63,7 +59,7 @@ void Actions::record_pending(const DispatchedAction& action, WallTime sent) {
 bool Actions::end(const OperationResult& result, WallTime sent) {
   in_flight_.erase(result.action.key);
   cib_.advance();
-  if (is_handed_back(result) && cib_.supports(Feature::chained_monitors)) {
+  if (is_handed_back(result)) {
     return false;
   }
   if (result.status == model::OperationStatus::cancelled) {
@@ -72,11 +68,10 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
     return false;
   }
   // A connection moves with its migrate_from. Without that, this entry would cause a fencing.
-  if (result.action.task == Task::migrate_to && is_of_connection(result.action) &&
-      cib_.supports(Feature::lasting_evidence)) {
+  if (result.action.task == Task::migrate_to && is_of_connection(result.action)) {
     return false;
   }
-  cib::OperationRecord record = record_of(result.action, cib_.level());
+  cib::OperationRecord record = record_of(result.action);
   record.rc = result.rc;
   record.op_status = static_cast<int>(result.status);
   record.call_id = result.call_id;
@@ -85,22 +80,18 @@ bool Actions::end(const OperationResult& result, WallTime sent) {
   record.exec_time = result.took;
   record.queue_time = result.queued;
   record.watched = result.watched;
-  if (record.complete) {
-    record.kinds = result.kinds;
-  }
+  record.kinds = result.kinds;
   cib::record_operation(cib_.document(), record);
   evidence_.note_arrival(result.action);
   if (!has_agent_failed(result)) {
     evidence_.note_late_arrival(result.action);
   }
-  if (cib_.supports(Feature::outages)) {
-    record_outage(result);
-  }
+  record_outage(result);
   if (is_expected(result)) {
     return true;
   }
   record_failure(result, sent);
-  if (result.action.task == Task::start && cib_.supports(Feature::ended_monitors)) {
+  if (result.action.task == Task::start) {
     cib::forget_promoted_monitors(cib_.document(), result.action.node, result.action.resource);
   }
   return true;
@@ -144,7 +135,7 @@ void Actions::record_failure(const OperationResult& result, WallTime sent) {
                                  std::to_string(to_unix_seconds(sent)));
     return;
   }
-  if (result.watched && cib_.supports(Feature::outages)) {
+  if (result.watched) {
     cib::set_transient_attribute(cib_.document(), action.node,
                                  model::early_failure_attribute(action.resource),
                                  std::to_string(to_unix_seconds(sent)));
@@ -163,10 +154,8 @@ void Actions::end(const OperationCancelled& cancelled) {
 }
 
 void Actions::drop_monitors_after(const std::string& key) {
-  if (cib_.supports(Feature::chained_monitors)) {
-    std::erase_if(in_flight_,
-                  [&](const auto& entry) { return meta_of(entry.second, kAfterStart) == key; });
-  }
+  std::erase_if(in_flight_,
+                [&](const auto& entry) { return meta_of(entry.second, kAfterStart) == key; });
 }
 
 void Actions::drop_all_on(const std::string& node) {
@@ -182,9 +171,8 @@ void Actions::drop_all_on(const std::string& node) {
 /// The history may lack these actions, because of record-pending or a refresh.
 void Actions::abandon_all_on(const std::string& node) {
   for (const auto& [key, action] : in_flight_) {
-    if (action.node == node && cib_.supports(Feature::lasting_evidence) &&
-        is_unrecorded(cib_.document(), action)) {
-      cib::record_operation(cib_.document(), pending_record(action, cib_.level()));
+    if (action.node == node && is_unrecorded(cib_.document(), action)) {
+      cib::record_operation(cib_.document(), pending_record(action));
     }
   }
   drop_all_on(node);
@@ -205,15 +193,6 @@ void Actions::take_as_absent(const std::string& node) {
   });
   cib::set_absent(cib_.document(), node, true);
   cib_.advance();
-}
-
-void Actions::prepare_level(int level) {
-  if (cib_.loses(Feature::full_history, level)) {
-    cib::simplify_history(cib_.document());
-    for (auto& [key, action] : in_flight_) {
-      action.own_parameters.reset();
-    }
-  }
 }
 
 void Actions::check(Invariants& invariants, const NodeFilter& accepts_actions) const {

@@ -49,7 +49,6 @@ class Actions {
   void take_as_absent(const std::string& node);
   void forget_cluster() { in_flight_.clear(); }
 
-  void prepare_level(int level);
   void code(Codec& codec);
   void check(Invariants& invariants, const NodeFilter& accepts_actions) const;
 

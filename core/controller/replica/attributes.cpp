@@ -43,7 +43,7 @@ bool Attributes::apply(const NodeAttribute& update) {
       foreign->second.is_current = false;
     }
   }
-  if (update.dampening > Duration{0} && cib_.supports(Feature::shared_dampening)) {
+  if (update.dampening > Duration{0}) {
     DampenedAttribute& held = dampened_[update.name];
     held.delay = update.dampening;
     held.serial = ++dampened_changes_;
@@ -88,8 +88,7 @@ std::vector<NodeAttribute> Attributes::take_dampened(const WriteDampened& write)
 
 void Attributes::note_writer(const NodeAttribute& update, bool is_foreign, WallTime sent) {
   constexpr std::size_t kMaxPerNode = 1'000;
-  if (!is_foreign || !cib_.supports(Feature::foreign_values) ||
-      is_cluster_maintained(update.name)) {
+  if (!is_foreign || is_cluster_maintained(update.name)) {
     return;
   }
   ForeignValues& values = foreign_[update.node];
@@ -124,16 +123,6 @@ void Attributes::forget(const std::string& node) {
 void Attributes::forget_cluster() {
   private_.clear();
   dampened_.clear();
-}
-
-void Attributes::prepare_level(int level) {
-  if (cib_.loses(Feature::shared_dampening, level)) {
-    dampened_.clear();  // each node sends its own values again after the round
-    dampened_changes_ = 0;
-  }
-  if (cib_.loses(Feature::foreign_values, level)) {
-    foreign_.clear();
-  }
 }
 
 void Attributes::check(Invariants& invariants) const {

@@ -59,7 +59,6 @@ class Attributes {
   void forget(const std::string& node);
   void forget_cluster();
 
-  void prepare_level(int level);
   void code(Codec& codec);
   void check(Invariants& invariants) const;
 

@@ -44,8 +44,7 @@ bool ClusterNodes::is_tracked(std::uint32_t id) const {
 
 bool ClusterNodes::stays_behind(const Member& member) const {
   const bool is_fenced = member.leaving && fenced_.contains(member.name);
-  return cib_.supports(Feature::lost_daemon_grace) && !is_fenced &&
-         (!member.leaving || cib::is_in_maintenance(cib_.document(), member.name));
+  return !is_fenced && (!member.leaving || cib::is_in_maintenance(cib_.document(), member.name));
 }
 
 // Joining and leaving
@@ -72,7 +71,7 @@ void ClusterNodes::mark_online(std::uint32_t id, const Member& member) {
 
 void ClusterNodes::add(std::uint32_t id, const Member& member, bool has_restarted) {
   members_[id] = member;
-  admissions_ += cib_.supports(Feature::records) ? 1U : 0U;
+  ++admissions_;
   lost_.erase(id);
   known_.insert(id);
   if (has_restarted) {
@@ -141,8 +140,7 @@ void ClusterNodes::suspect(std::uint32_t id, const std::string& name) {
 
 void ClusterNodes::miss(std::uint32_t id) {
   const std::string name = cib::name_of_node(cib_.document(), id);
-  if (cib_.supports(Feature::fencing) && known_.contains(id) && !name.empty() &&
-      !fenced_.contains(name) && !members_.contains(id)) {
+  if (known_.contains(id) && !name.empty() && !fenced_.contains(name) && !members_.contains(id)) {
     suspect(id, name);
     cib_.advance();
   }
@@ -157,7 +155,7 @@ void ClusterNodes::set_quorum_info(const QuorumInfo& quorum_info) {
   cib_.document().set_attribute("dc-uuid", std::to_string(quorum_info.dc));
   // A host that was there before this cluster began and whose mainstayd is silent may run anything.
   // It is waited for only where fencing settles that in the end.
-  if (!cib_.supports(Feature::fencing) || !cib::fences_the_unknown(cib_.document())) {
+  if (!cib::fences_the_unknown(cib_.document())) {
     return;
   }
   for (const model::Node& host : quorum_info.hosts) {
@@ -193,18 +191,15 @@ Status ClusterNodes::record_hosts(WallTime sent) {
   }
   // A member may have been removed from the nodelist while this node had no corosync.
   for (const std::uint32_t id : known_) {
-    if (cib_.supports(Feature::resumed_state) && !lists_host(quorum_info_.configured, id) &&
-        !members_.contains(id) && !down_.contains(id)) {
+    if (!lists_host(quorum_info_.configured, id) && !members_.contains(id) && !down_.contains(id)) {
       if (const std::string name = cib::name_of_node(cib_.document(), id); !name.empty()) {
         update_presence({id, name}, lists_host(quorum_info_.hosts, id), sent);
       }
     }
   }
-  if (cib_.supports(Feature::clean_new_nodes)) {
-    configured_.clear();
-    for (const model::Node& node : quorum_info_.configured) {
-      configured_.insert(node.id);
-    }
+  configured_.clear();
+  for (const model::Node& node : quorum_info_.configured) {
+    configured_.insert(node.id);
   }
   return done;
 }
@@ -214,9 +209,7 @@ void ClusterNodes::update_presence(const model::Node& node, bool present, WallTi
   update.id = std::to_string(node.id);
   update.uname = node.name;
   update.in_ccm = present && !is_written_off(node.name);
-  if (cib_.supports(Feature::full_history)) {
-    update.seen = sent;
-  }
+  update.seen = sent;
   if (!members_.contains(node.id) && !lost_.contains(node.id)) {
     update.crmd_online = false;
     update.join = "down";
@@ -247,21 +240,17 @@ void ClusterNodes::review_status() {
   std::set<std::uint32_t> stopped = down_;
   for (const auto& [id, member] : lost_) {
     // It has stopped in maintenance. While its state remains, it may run resources.
-    if (member.leaving && cib_.supports(Feature::resumed_state) &&
-        !cib::has_recorded_state(cib_.document(), member.name)) {
+    if (member.leaving && !cib::has_recorded_state(cib_.document(), member.name)) {
       stopped.insert(id);
     }
   }
   note_down_nodes();
   for (const std::uint32_t id : stopped) {
-    if (cib_.supports(Feature::clean_new_nodes) && !down_.contains(id) &&
-        cib::name_of_node(cib_.document(), id).empty()) {
+    if (!down_.contains(id) && cib::name_of_node(cib_.document(), id).empty()) {
       std::erase_if(quorum_info_.configured,
                     [id](const model::Node& node) { return node.id == id; });
       configured_.erase(id);
-      if (cib_.supports(Feature::resumed_state)) {
-        lost_.erase(id);
-      }
+      lost_.erase(id);
     }
   }
 }
@@ -288,7 +277,7 @@ void ClusterNodes::set_seniority(std::vector<std::uint32_t> seniority) {
   seniority_ = std::move(seniority);
   for (const auto& [id, member] : members_) {
     const bool is_fenced = member.session == kFencedSession || member.session == kCutOffSession;
-    if (is_fenced && cib_.supports(Feature::silent_members)) {
+    if (is_fenced) {
       std::erase(seniority_, id);
     }
   }
@@ -315,9 +304,7 @@ void ClusterNodes::mark_fenced(const std::string& target) {
                               .join = "down",
                               .expected = "down"};
   const bool is_there = std::ranges::count(quorum_info_.hosts, target, &model::Node::name) > 0;
-  if (cib_.supports(Feature::safe_unfencing)) {
-    fenced_.insert(target);
-  }
+  fenced_.insert(target);
   if (!is_there || is_written_off(target)) {
     update.in_ccm = false;
   }
@@ -329,21 +316,6 @@ void ClusterNodes::write_off(std::uint32_t id) {
   Member& member = members_.at(id);
   member.session = kCutOffSession;
   cib::update_node_state(cib_.document(), {.uname = member.name, .in_ccm = false});
-}
-
-void ClusterNodes::prepare_level(int level) {
-  if (cib_.loses(Feature::records, level)) {
-    admissions_ = 0;
-  }
-  if (cib_.loses(Feature::seamless_restart, level)) {
-    restarted_.clear();
-  }
-  if (cib_.loses(Feature::safe_unfencing, level)) {
-    fenced_.clear();
-  }
-  if (cib_.loses(Feature::clean_new_nodes, level)) {
-    configured_.clear();
-  }
 }
 
 void ClusterNodes::check(Invariants& invariants) const {

@@ -38,7 +38,7 @@ class ClusterNodes {
   const std::set<std::uint32_t>& down() const { return down_; }
   /// The names of nodes that were fenced and have not shown since that they run nothing.
   const std::set<std::string>& fenced() const { return fenced_; }
-  /// Grows with every member that joins, from Feature::records on.
+  /// Grows with every member that joins.
   std::uint64_t admissions() const { return admissions_; }
   /// Whether the member replaced another mainstayd on the same boot when it joined.
   bool has_restarted(std::uint32_t member) const { return restarted_.contains(member); }
@@ -97,8 +97,6 @@ class ClusterNodes {
   /// False if the node is not in fenced().
   bool forget_fencing(const std::string& name) { return fenced_.erase(name) > 0; }
 
-  /// Removes what members of that level cannot keep equal.
-  void prepare_level(int level);
   void code(Codec& codec);
   void check(Invariants& invariants) const;
   /// This reads the CIB's tree.

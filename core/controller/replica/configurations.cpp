@@ -12,7 +12,7 @@ namespace mainstay::controller {
 Configurations::Configurations(const ReplicatedCib& cib, const cib::Accepted& accepted,
                                cib::Lineage lineage)
     : cib_(cib), accepted_(accepted) {
-  review(std::nullopt);
+  record_current();
   set_lineage(std::move(lineage));
 }
 
@@ -22,21 +22,13 @@ void Configurations::set_lineage(cib::Lineage lineage) {
 }
 
 void Configurations::extend_lineage(std::string author) {
-  if (!cib_.supports(Feature::lineage)) {
-    set_lineage({});
-  } else if (!author.empty() && author == last_author_) {
+  if (!author.empty() && author == last_author_) {
     ++lineage_.back().length;
   } else {
     lineage_.push_back({fingerprint(digest(), lineage_.back().id), 0});
     lineage_.erase(lineage_.begin(),
                    lineage_.begin() + (lineage_.size() > cib::kMaxBranches ? 1 : 0));
     last_author_ = std::move(author);
-  }
-}
-
-void Configurations::prepare_level(int level) {
-  if (!supports(level, Feature::lineage)) {
-    set_lineage({});
   }
 }
 
@@ -52,14 +44,18 @@ void Configurations::review(std::optional<std::uint64_t> confirmed_ring) {
     accepted_ = {.ring = std::max(accepted_.ring, *confirmed_ring),
                  .version = {version.admin_epoch, version.epoch, 0}};
   }
-  if (!past_.empty() && is_current(past_.back())) {
-    return;
+  if (!is_current(past_.back())) {
+    record_current();
+    extend_lineage(std::move(author));
   }
+}
+
+void Configurations::record_current() {
+  const cib::Version version = cib_.document().version();
   past_.push_back({version.admin_epoch, version.epoch, cib_.document().digest()});
   if (past_.size() > kPastConfigurations) {
     past_.erase(past_.begin());
   }
-  extend_lineage(std::move(author));
   saved_ = cib::saved_configurations(cib_.document());
 }
 

@@ -23,9 +23,8 @@ class Configurations {
   /// Without a `lineage`, the configuration has no known ancestor.
   Configurations(const ReplicatedCib& cib, const cib::Accepted& accepted, cib::Lineage lineage);
 
-  /// From level 2 on.
   const cib::Accepted& accepted() const { return accepted_; }
-  /// Never empty. Before Feature::lineage, it names no ancestor.
+  /// Never empty.
   const cib::Lineage& lineage() const { return lineage_; }
   /// The session that has made the last change; empty if it is unknown.
   const std::string& last_author() const { return last_author_; }
@@ -45,7 +44,6 @@ class Configurations {
   /// The next review() attributes a change to this session.
   void set_author(std::string session) { author_ = std::move(session); }
   void note_done(const std::string& once);
-  void prepare_level(int level);
 
   void code(Codec& codec);
   void check(Invariants& invariants) const;
@@ -58,6 +56,7 @@ class Configurations {
   };
   friend void fields(Codec& codec, Past& past);
   bool is_current(const Past& past) const;
+  void record_current();
   void extend_lineage(std::string author);
 
   const ReplicatedCib& cib_;

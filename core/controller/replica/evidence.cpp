@@ -18,11 +18,9 @@ bool moves_resource(const DispatchedAction& action) {
 }  // namespace
 
 void Evidence::forget_history(const std::string& node) {
-  if (cib_.supports(Feature::protected_history)) {
-    auto targets = cib::forget_migration_targets(cib_.document(), node, cib_.evidence());
-    std::erase_if(targets, [this](const auto& target) { return !accepts_actions_(target.node); });
-    mark_unprobed(targets, model::Erasure::join);
-  }
+  auto targets = cib::forget_migration_targets(cib_.document(), node);
+  std::erase_if(targets, [this](const auto& target) { return !accepts_actions_(target.node); });
+  cib::mark_unprobed(cib_.document(), targets, model::Erasure::join);
   cib::forget_node_history(cib_.document(), node);
 }
 
@@ -36,15 +34,11 @@ void Evidence::replace_history(const std::string& node, std::vector<cib::ActiveR
     active.push_back({.node = node, .resource = resource});
   }
   forget_history(node);
-  mark_unprobed(active, model::Erasure::join);
+  cib::mark_unprobed(cib_.document(), active, model::Erasure::join);
 }
 
 void Evidence::continue_history(const std::string& node, const std::vector<std::string>& started,
                                 const cib::Failures* recorded) {
-  if (!cib_.supports(Feature::resumed_state)) {
-    renew_history(node, started);
-    return;
-  }
   const cib::Failures failures =
       recorded != nullptr ? *recorded : cib::counted_failures(cib_.document(), node);
   const cib::MonitoredRoles roles =
@@ -59,42 +53,32 @@ void Evidence::continue_history(const std::string& node, const std::vector<std::
   cib::keep_roles(cib_.document(), node, roles);
 }
 
-void Evidence::mark_unprobed(const std::vector<cib::ActiveResource>& resources,
-                             model::Erasure erasure) {
-  if (cib_.supports(Feature::lasting_evidence)) {
-    cib::mark_unprobed(cib_.document(), resources, erasure);
-  }
-}
-
 /// Clearing a failure also removes a failed probe, which may have been the only evidence.
 void Evidence::clear_history(const DispatchedAction& action) {
   const std::vector<cib::ActiveResource> active =
       cib::active_resources(cib_.document(), action.node, action.resource);
   if (forgets_history(action)) {
     // The stop of a surplus instance would wait for a new probe, after which this is planned again.
-    if (active.empty() || !cib_.supports(Feature::lasting_evidence)) {
+    if (active.empty()) {
       cib::forget_resource(cib_.document(), action.node, action.resource);
     }
   } else {
     cib::clear_failures(cib_.document(), action.node, action.resource, "", std::nullopt);
-    if (cib_.supports(Feature::full_history)) {
-      cib::forget_failure(cib_.document(), action.node, action.resource);
-    }
+    cib::forget_failure(cib_.document(), action.node, action.resource);
     // The stop has ended the monitors. Their last results must not count again.
-    if (cib_.supports(Feature::lasting_evidence) && !is_of_connection(action) &&
-        accepts_actions_(action.node) &&
+    if (!is_of_connection(action) && accepts_actions_(action.node) &&
         cib::has_failed_stop(cib_.document(), action.node, action.resource)) {
       cib::forget_resource(cib_.document(), action.node, action.resource);
     }
   }
-  mark_unprobed(active, model::Erasure::join);
+  cib::mark_unprobed(cib_.document(), active, model::Erasure::join);
 }
 
 Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
                       const NodeFilter& is_present) {
   std::vector<cib::SavedHistory> saved;
-  if (cib_.supports(Feature::protected_history) && cib::is_fencing_enabled(cib_.document())) {
-    saved = cib::active_histories(cib_.document(), online, cib_.evidence());
+  if (cib::is_fencing_enabled(cib_.document())) {
+    saved = cib::active_histories(cib_.document(), online);
   }
   std::vector<cib::ActiveResource> active;
   if (!std::ranges::all_of(edit.change, [](const cib::Edit& each) {
@@ -106,43 +90,25 @@ Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::st
     });
   }
   Status done = cib_.document().apply(edit.change, edit.origin, sent);
-  cib::restore_histories(cib_.document(), saved, cib_.evidence());
+  cib::restore_histories(cib_.document(), saved);
   std::erase_if(active, [this](const cib::ActiveResource& each) {
     return cib::is_unprobed(cib_.document(), each.node, each.resource);
   });
-  if (cib_.supports(Feature::lasting_refresh)) {
-    cib::mark_refreshed(cib_.document(), active);
-  } else {
-    mark_unprobed(active, model::Erasure::refresh);
-  }
+  cib::mark_refreshed(cib_.document(), active);
   return done;
 }
 
 /// A target that is not a member is either marked already, or was fenced.
 void Evidence::note_arrival(const DispatchedAction& action) {
-  if (moves_resource(action) && cib_.supports(Feature::protected_history) &&
-      accepts_actions_(migration_target(action))) {
-    cib::record_arrival(cib_.document(), record_of(action, cib_.level()));
+  if (moves_resource(action) && accepts_actions_(migration_target(action))) {
+    cib::record_arrival(cib_.document(), record_of(action));
   }
 }
 
 /// The fencing of a target does not wait for the migration, so the target may have booted since.
 void Evidence::note_late_arrival(const DispatchedAction& action) {
-  if (moves_resource(action) && cib_.supports(Feature::resumed_state) &&
-      !accepts_actions_(migration_target(action))) {
-    cib::record_arrival(cib_.document(), record_of(action, cib_.level()));
-  }
-}
-
-void Evidence::prepare_level(int level) {
-  if (cib_.loses(Feature::protected_history, level)) {
-    cib::forget_arrivals(cib_.document());
-  }
-  if (cib_.loses(Feature::resumed_state, level)) {
-    cib::forget_kept(cib_.document());
-  }
-  if (cib_.loses(Feature::lasting_evidence, level)) {
-    cib::forget_marks(cib_.document());
+  if (moves_resource(action) && !accepts_actions_(migration_target(action))) {
+    cib::record_arrival(cib_.document(), record_of(action));
   }
 }
 

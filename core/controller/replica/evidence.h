@@ -43,12 +43,9 @@ class Evidence {
   Status edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
               const NodeFilter& is_present);
 
-  void prepare_level(int level);
-
  private:
   void replace_history(const std::string& node, std::vector<cib::ActiveResource> active,
                        const std::vector<std::string>& started);
-  void mark_unprobed(const std::vector<cib::ActiveResource>& resources, model::Erasure erasure);
 
   ReplicatedCib& cib_;
   NodeFilter accepts_actions_;

@@ -167,12 +167,10 @@ std::optional<FencingRecords::End> FencingRecords::end(const FenceEnded& ended, 
     end.is_needless = !ended.result.succeeded && is_back(fencing);
     end.may_have_cut_off = fencing.action != "on" && fencing::reached_device(fencing);
     // A device may have cut the node off already. Nothing has failed over, so it is unfenced again.
-    if (end.is_needless && cib_.supports(Feature::inherited_state) && fencing.action != "on" &&
-        !fencing.attempts.empty()) {
+    if (end.is_needless && fencing.action != "on" && !fencing.attempts.empty()) {
       cib::set_transient_attribute(cib_.document(), target, "#node-unfenced", std::nullopt);
     }
-    if (cib_.supports(Feature::deferred_power_on) && ended.result.succeeded && !is_confirmation &&
-        fencing.action == "reboot") {
+    if (ended.result.succeeded && !is_confirmation && fencing.action == "reboot") {
       power_ons_[target] = std::move(fencing);
     }
     running_.erase(record);
@@ -188,15 +186,6 @@ void FencingRecords::forget_cluster() {
   running_.clear();
   power_ons_.clear();
   past_.clear();
-}
-
-void FencingRecords::prepare_level(int level) {
-  if (cib_.loses(Feature::deferred_power_on, level)) {
-    power_ons_.clear();
-  }
-  if (cib_.loses(Feature::fencing, level)) {
-    forget_cluster();
-  }
 }
 
 void FencingRecords::check(Invariants& invariants) const {

@@ -46,7 +46,6 @@ class FencingRecords {
   void add_power_on(const fencing::Fencing& reboot) { power_ons_.emplace(reboot.target, reboot); }
   void forget_cluster();
 
-  void prepare_level(int level);
   void code(Codec& codec);
   void check(Invariants& invariants) const;
 

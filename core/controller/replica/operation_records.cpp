@@ -49,7 +49,7 @@ bool only_changes_status(const DispatchedAction& action) {
   return action.task == Task::clear_failcount || forgets_history(action);
 }
 
-cib::OperationRecord record_of(const DispatchedAction& action, int level) {
+cib::OperationRecord record_of(const DispatchedAction& action) {
   cib::OperationRecord record;
   record.node = action.node;
   record.resource = action.resource;
@@ -59,15 +59,12 @@ cib::OperationRecord record_of(const DispatchedAction& action, int level) {
   record.transition_key = action.key;
   record.parameters = action.parameters;
   record.timeout = action.timeout;
-  record.complete = supports(level, Feature::full_history);
-  if (record.complete) {
-    record.meta = action.meta;
-  }
+  record.meta = action.meta;
   return record;
 }
 
-cib::OperationRecord pending_record(const DispatchedAction& action, int level) {
-  cib::OperationRecord record = record_of(action, level);
+cib::OperationRecord pending_record(const DispatchedAction& action) {
+  cib::OperationRecord record = record_of(action);
   record.rc = model::kOcfUnknown;
   record.op_status = model::kOpPending;
   record.call_id = -1;

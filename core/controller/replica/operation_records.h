@@ -24,10 +24,10 @@ std::string outage_text(const OperationResult& failure);
 bool forgets_history(const DispatchedAction& action);
 /// Whether applying an ordered action to the replica completes it, so that no node runs it.
 bool only_changes_status(const DispatchedAction& action);
-/// The history entry of an action at that protocol level, without a result.
-cib::OperationRecord record_of(const DispatchedAction& action, int level);
-/// The history entry of an action in flight, at that protocol level.
-cib::OperationRecord pending_record(const DispatchedAction& action, int level = kLevel);
+/// The history entry of an action, without a result.
+cib::OperationRecord record_of(const DispatchedAction& action);
+/// The history entry of an action in flight.
+cib::OperationRecord pending_record(const DispatchedAction& action);
 /// Whether an action in flight may change the state of its resource, and has no history entry.
 bool is_unrecorded(const cib::Document& document, const DispatchedAction& action);
 

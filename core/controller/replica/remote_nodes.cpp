@@ -39,8 +39,7 @@ RemoteNode* RemoteNodes::find_in_round(const std::string& name, std::uint64_t ro
 bool RemoteNodes::is_remote(const std::string& name) const {
   const auto has_name = [&](const model::Node& node) { return node.name == name; };
   return all_.contains(name) ||
-         (cib_.supports(Feature::remote_nodes) &&
-          cib::find_definition(definitions_, name) != nullptr && !parts_.nodes.is_present(name) &&
+         (cib::find_definition(definitions_, name) != nullptr && !parts_.nodes.is_present(name) &&
           std::ranges::none_of(parts_.nodes.quorum_info().configured, has_name));
 }
 
@@ -92,7 +91,7 @@ bool RemoteNodes::can_become_absent(const std::string& name) const {
 }
 
 bool RemoteNodes::may_run_resources(const std::string& name) const {
-  return cib::may_run_resources(cib_.document(), name, cib_.evidence());
+  return cib::may_run_resources(cib_.document(), name);
 }
 
 // Sessions
@@ -145,11 +144,10 @@ Connection RemoteNodes::apply(const RemoteConnected& connected, const std::strin
   connections_.set_time(sent);
   bool is_reset = false;
   // The probes replace what the cluster has assumed of an unreachable node.
-  const bool has_assumed =
-      cib_.supports(Feature::unanswered_actions) && cib::forget_unanswered(cib_.document(), name);
+  const bool has_assumed = cib::forget_unanswered(cib_.document(), name);
   if (has_assumed || !continues_history(node, welcome)) {
     is_reset = drop_actions(name) || !node.life.empty() || was_lost;
-    is_reset = is_reset || (cib_.supports(Feature::lasting_evidence) && !welcome.started.empty());
+    is_reset = is_reset || (!welcome.started.empty());
     renew_history(name, welcome);
     node.history = formatted("{}/{}", welcome.life, welcome.session);
     node.applied = 0;
@@ -173,9 +171,8 @@ Connection RemoteNodes::apply(const RemoteConnected& connected, const std::strin
     parts_.actions.drop(std::exchange(node.stop, {}));  // The probes come first.
   }
   // The connection of a guest can stop without a session. Its daemon then still awaits the release.
-  if (cib_.supports(Feature::lasting_evidence) && node.owner.empty() &&
-      parts_.attributes.value(name, "shutdown") && !parts_.actions.has_any_on(name) &&
-      !may_run_resources(name)) {
+  if (node.owner.empty() && parts_.attributes.value(name, "shutdown") &&
+      !parts_.actions.has_any_on(name) && !may_run_resources(name)) {
     take_as_down(name, false);
   }
   stop_connection_if_due(name);
@@ -231,7 +228,7 @@ bool RemoteNodes::apply(const RemoteLost& lost) {
   if (node == nullptr || !node->is<Searching>()) {
     return false;
   }
-  if (cib_.supports(Feature::absent_nodes) && can_become_absent(lost.node)) {
+  if (can_become_absent(lost.node)) {
     parts_.actions.take_as_absent(lost.node);
     changed_.insert(lost.node);
     return true;
@@ -250,8 +247,8 @@ bool RemoteNodes::apply(const RemoteLost& lost) {
   node->resources = Resources::possible;
   // The scheduler recovers a guest from the failed start alone, as in Pacemaker. If it may not, a
   // cleanup must be able to start the connection again.
-  if (cib_.supports(Feature::retried_guests) && !node->container.empty() &&
-      parts_.actions.contains(node->start.key) && node->start.on_fail != "ignore") {
+  if (!node->container.empty() && parts_.actions.contains(node->start.key) &&
+      node->start.on_fail != "ignore") {
     node->owner.clear();
     set_state(lost.node, Stopped{});
     forget_if_unconfigured(lost.node);
@@ -322,8 +319,7 @@ void RemoteNodes::follow(const OperationResult& result) {
 
 void RemoteNodes::note_arrival(const DispatchedAction& action) {
   const auto target = all_.find(migration_target(action));
-  if (target != all_.end() && target->second.is_active() && !is_of_connection(action) &&
-      cib_.supports(Feature::lasting_evidence)) {
+  if (target != all_.end() && target->second.is_active() && !is_of_connection(action)) {
     target->second.resources = Resources::possible;
   }
 }
@@ -332,8 +328,7 @@ void RemoteNodes::note_arrival(const DispatchedAction& action) {
 /// them. The scheduler treats "0" as not unfenced.
 void RemoteNodes::doubt_access(const std::string& name) {
   const RemoteNode* node = find(name);
-  if (cib_.supports(Feature::repeated_unfencing) && node != nullptr && node->is<Lost>() &&
-      parts_.attributes.value(name, "#node-unfenced")) {
+  if (node != nullptr && node->is<Lost>() && parts_.attributes.value(name, "#node-unfenced")) {
     cib::set_transient_attribute(cib_.document(), name, "#node-unfenced", "0");
   }
 }
@@ -365,8 +360,7 @@ void RemoteNodes::follow_container(const OperationResult& result) {
         all_.at(guest->second));  // The container's recovery must not wait for the start timeout.
   }
   std::string& host = all_.at(guest->second).host;
-  const bool is_there =
-      cib::may_run_resource(cib_.document(), action.node, action.resource, cib_.evidence());
+  const bool is_there = cib::may_run_resource(cib_.document(), action.node, action.resource);
   if (is_there && (action.task == Task::migrate_from || host.empty())) {
     host = action.node;
   } else if (!is_there && host == action.node) {
@@ -385,7 +379,7 @@ void RemoteNodes::end_guests(const std::string& host) {
 /// The container is not on its host. A live migration may have brought it to another node.
 void RemoteNodes::relocate_guest(const std::string& container) {
   const std::string name = guests_.at(container);
-  all_.at(name).host = cib::node_that_may_run(cib_.document(), container, cib_.evidence());
+  all_.at(name).host = cib::node_that_may_run(cib_.document(), container);
   changed_.insert(name);
   if (all_.at(name).host.empty()) {
     end_guest(container);
@@ -536,8 +530,7 @@ void RemoteNodes::start_connection(const DispatchedAction& action, WallTime sent
   if (is_unseen && !cib::fences_at_startup(cib_.document())) {
     node.resources = Resources::none;
   }
-  if (action.task == Task::migrate_from && cib_.supports(Feature::lasting_evidence) &&
-      !node.owner.empty() && node.owner != action.node) {
+  if (action.task == Task::migrate_from && !node.owner.empty() && node.owner != action.node) {
     cib::forget_resource(cib_.document(), node.owner, name);  // The whole migration happens here.
   }
   parts_.actions.add(action);
@@ -547,7 +540,7 @@ void RemoteNodes::start_connection(const DispatchedAction& action, WallTime sent
       container != action.meta.end() && node.container != container->second) {
     guests_.erase(std::exchange(node.container, container->second));
     guests_[node.container] = name;
-    node.host = cib::node_that_may_run(cib_.document(), node.container, cib_.evidence());
+    node.host = cib::node_that_may_run(cib_.document(), node.container);
     node.is_replica = !definitions_.contains(name);
   }
   if (node.is_active()) {  // The session follows when the new owner reaches the node.
@@ -614,9 +607,6 @@ std::vector<std::string> RemoteNodes::heirs_of(const std::string& from) const {
 /// scheduler would fence that node if the connection may no longer start anywhere. With a started
 /// connection, it stops the resources instead.
 void RemoteNodes::resume_connections(WallTime sent) {
-  if (!cib_.supports(Feature::resumed_connections)) {
-    return;
-  }
   connections_.set_time(sent);
   const std::vector<std::string> heirs = heirs_of("");
   for (auto& [name, node] : all_) {
@@ -645,12 +635,6 @@ void RemoteNodes::hand_over_connections(const std::string& from) {
   for (const std::string& name : moved) {
     connections_.record_start(all_.at(name));
     changed_.insert(name);
-  }
-}
-
-void RemoteNodes::prepare_level(int level) {
-  if (cib_.loses(Feature::resumed_state, level)) {
-    inherited_.clear();
   }
 }
 

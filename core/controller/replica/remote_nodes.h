@@ -95,7 +95,6 @@ class RemoteNodes {
   void mark_changed(const std::string& name) { changed_.insert(name); }
   std::set<std::string> take_changed() { return std::exchange(changed_, {}); }
 
-  void prepare_level(int level);
   void code(Codec& codec);
   void check(Invariants& invariants) const;
 

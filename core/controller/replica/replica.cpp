@@ -70,13 +70,13 @@ void Replica::depart(const std::vector<std::uint32_t>& gone) {
       continue;
     }
     const bool stays_behind = nodes().stays_behind(*member);
-    if (!stays_behind || !supports(Feature::seamless_restart)) {
+    if (!stays_behind) {
       parts_->attributes.forget(member->name);
     }
     parts_->fencings.lose_executor(member->name);
     parts_->remotes.lose_holder(*member);
     parts_->actions.abandon_all_on(member->name);
-    if (!member->leaving && supports(Feature::protected_history)) {
+    if (!member->leaving) {
       // The scheduler would take the loss for the requested shutdown, and not fence the node,
       // although an action may be unfinished there or a resource not probed yet.
       cib::set_transient_attribute(parts_->cib.document(), member->name, "shutdown", std::nullopt);
@@ -105,9 +105,7 @@ void Replica::judge_lost(const std::vector<model::Node>& hosts) {
       set(member, "shutdown", std::nullopt);  // that is done
     } else {
       set(member, "maintenance", std::nullopt);
-      if (supports(Feature::seamless_restart)) {
-        parts_->attributes.forget(member.name);
-      }
+      parts_->attributes.forget(member.name);
       take_as_gone(id, member);
     }
   }
@@ -116,8 +114,7 @@ void Replica::judge_lost(const std::vector<model::Node>& hosts) {
 void Replica::apply(const GiveUp& given_up) {
   if (given_up.is_tolerated) {
     const auto found = nodes().lost().find(given_up.node);
-    if (supports(Feature::absent_nodes) && found != nodes().lost().end() &&
-        cib::is_in_maintenance(document(), found->second.name)) {
+    if (found != nodes().lost().end() && cib::is_in_maintenance(document(), found->second.name)) {
       parts_->actions.take_as_absent(found->second.name);
     }
     return;
@@ -130,22 +127,6 @@ void Replica::apply(const GiveUp& given_up) {
   }
   judge_lost(others);
   parts_->cib.advance();
-}
-
-/// Removes what members of a lower level cannot keep equal.
-void Replica::change_level(int level) {
-  if (!controller::supports(level, Feature::lost_daemon_grace)) {
-    judge_lost({});
-  }
-  parts_->actions.prepare_level(level);
-  parts_->configurations.prepare_level(level);
-  parts_->evidence.prepare_level(level);
-  parts_->fencings.prepare_level(level);
-  parts_->attributes.prepare_level(level);
-  parts_->remotes.prepare_level(level);
-  parts_->nodes.prepare_level(level);
-  parts_->cib.set_level(level);
-  apply(PlanReport(report()));
 }
 
 /// The transient attributes with which a restarted member joins. The cluster's values take
@@ -198,16 +179,16 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
                     const std::map<std::uint32_t, RestartRecord>& restarts,
                     const std::map<std::uint32_t, std::vector<std::string>>& started) {
   const bool is_new_cluster = nodes().seniority().empty() && nodes().lost().empty();
-  if (is_new_cluster || !controller::supports(level, Feature::remote_nodes)) {
+  if (is_new_cluster) {
     std::set<std::string> stopped_hosts;
     for (const std::uint32_t id : nodes().down()) {
-      if (controller::supports(level, Feature::kept_guests) && !joiners.contains(id)) {
+      if (!joiners.contains(id)) {
         stopped_hosts.insert(cib::name_of_node(document(), id));
       }
     }
     parts_->remotes.forget_all(stopped_hosts);
   }
-  change_level(level);
+  parts_->cib.set_level(level);
   parts_->configurations.set_accepted(accepted);
   for (const auto& [id, member] : joiners) {
     const auto restart = restarts.find(id);
@@ -224,8 +205,6 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
       for (const fencing::Fencing& reboot : restart.power_ons) {
         parts_->fencings.add_power_on(reboot);
       }
-    }
-    if (is_new_cluster && supports(Feature::resumed_state)) {
       parts_->remotes.learn_of_failures(restart.remote_failures);
       cib::restore_shutdown_locks(parts_->cib.document(), restart.shutdown_locks);
     }
@@ -285,7 +264,7 @@ void Replica::follow_configuration(WallTime sent, bool are_new_remotes_clean,
 }
 
 Status Replica::apply(const EditCib& edit, WallTime sent, const std::string& author) {
-  const bool has_key = supports(Feature::idempotent_changes) && !edit.once.empty();
+  const bool has_key = !edit.once.empty();
   if (has_key && configurations().has_done(edit.once)) {
     return Done{};
   }
@@ -345,17 +324,6 @@ Status Replica::apply(const AdoptConfiguration& adoption, WallTime sent) {
   return done;
 }
 
-/// It may have been sent before an earlier release joined, which drops the fields that it lacks.
-void Replica::apply(const PlanReport& report) {
-  parts_->report = report;
-  if (!supports(Feature::named_waits)) {
-    parts_->report.waiting.clear();
-  }
-  if (!supports(Feature::ignored_attributes)) {
-    parts_->report.inputs.reset();
-  }
-}
-
 bool Replica::apply(const NodeAttribute& update) {
   PlanReport& report = parts_->report;
   const auto covers = [&](const std::string& prefix) { return update.name.starts_with(prefix); };
@@ -381,17 +349,15 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       parts_->evidence.clear_history(action);
       continue;
     }
-    if (!parts_->accepts_actions(action.node) ||
-        (is_node_check(action) && supports(Feature::outages))) {
+    if (!parts_->accepts_actions(action.node) || is_node_check(action)) {
       continue;
     }
-    if (is_of_connection(action) && supports(Feature::remote_nodes)) {
+    if (is_of_connection(action)) {
       parts_->remotes.run_connection(action, sent);
       continue;
     }
     // Nothing would record that the resource arrives on such a target.
-    if (action.task == Task::migrate_to && supports(Feature::lasting_evidence) &&
-        !parts_->accepts_actions(migration_target(action))) {
+    if (action.task == Task::migrate_to && !parts_->accepts_actions(migration_target(action))) {
       continue;
     }
     parts_->remotes.follow(action);
@@ -404,7 +370,7 @@ bool Replica::apply(const OperationResult& result, WallTime sent) {
   const DispatchedAction& action = result.action;
   bool has_restored = false;
   if (parts_->actions.end(result, sent)) {
-    has_restored = is_probe(action) && supports(Feature::resumed_state) &&
+    has_restored = is_probe(action) &&
                    cib::restore_failure(parts_->cib.document(), action.node, action.resource);
     parts_->remotes.follow(result);
   }
@@ -430,8 +396,8 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   result.exit_reason = cib::no_answer_from(result.action.node);
   result.took = result.action.timeout;
   const RemoteNode* node = remotes().find(result.action.node);
-  const bool awaits_session = supports(Feature::absent_nodes) && is_probe(result.action) &&
-                              node != nullptr && node->is<remote_state::Searching>();
+  const bool awaits_session =
+      is_probe(result.action) && node != nullptr && node->is<remote_state::Searching>();
   if (result.action.resource.empty() || result.action.task == Task::cancel || awaits_session) {
     parts_->actions.drop(lost.key);
     parts_->cib.advance();
@@ -466,7 +432,7 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
     return end.has_value();
   }
   const bool is_off = ended.result.succeeded && ended.result.action != "on";
-  if (is_off && supports(Feature::resumed_state)) {
+  if (is_off) {
     cib::end_shutdown_locks(parts_->cib.document(), target);
   }
   if (remotes().is_remote(target)) {
@@ -476,8 +442,7 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
     } else if (end->may_have_cut_off) {
       parts_->remotes.doubt_access(target);
     }
-  } else if (is_off &&
-             (cib::lists_node(document(), target) || !supports(Feature::operator_fencing))) {
+  } else if (is_off && cib::lists_node(document(), target)) {
     take_as_fenced(target, end->session);
   }
   return true;
@@ -485,8 +450,7 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
 
 /// `session`: the life that was ended. One that has begun since is another.
 void Replica::take_as_fenced(const std::string& target, const std::string& session) {
-  const bool is_cut_off =
-      supports(Feature::safe_unfencing) && attributes().value(target, "#node-unfenced");
+  const bool is_cut_off = attributes().value(target, "#node-unfenced").has_value();
   if (!parts_->nodes.expel(target, session, is_cut_off)) {
     return;
   }

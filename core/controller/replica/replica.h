@@ -29,7 +29,6 @@ class Replica {
   const cib::Document& document() const { return parts_->cib.document(); }
   /// The protocol level that all members support (see kLevel).
   int level() const { return parts_->cib.level(); }
-  bool supports(Feature feature) const { return parts_->cib.supports(feature); }
   /// Grows with everything that a plan may depend on.
   std::uint64_t position() const { return parts_->cib.position(); }
   const Configurations& configurations() const { return parts_->configurations; }
@@ -62,7 +61,7 @@ class Replica {
              const std::map<std::uint32_t, std::vector<std::string>>& started = {});
 
   /// Members of the view that send nothing. A former cluster member may still run its resources, so
-  /// it is treated as lost. From level 2 on.
+  /// it is treated as lost.
   void miss(const std::vector<std::uint32_t>& silent);
   /// See RemoteNodes::learn_of_idle().
   void learn_of_idle_remotes(const std::map<std::string, std::string>& nodes) {
@@ -118,7 +117,7 @@ class Replica {
   void apply_leaving(std::uint32_t from);
   void apply(const GiveUp& given_up);
   Status apply(const QuorumInfo& quorum_info, WallTime sent);
-  void apply(const PlanReport& report);
+  void apply(const PlanReport& report) { parts_->report = report; }
 
   /// `from`, here and below: the name of the sender.
   Connection apply(const RemoteConnected& connected, const std::string& from, WallTime sent);
@@ -142,7 +141,7 @@ class Replica {
   std::string encode() const;
   static Result<Replica> decode(const std::string& bytes);
   /// Of everything; costs as much as encode().
-  std::uint64_t digest() const { return fingerprint(encode()); }
+  std::uint64_t digest() const;
 
   void check(Invariants& invariants) const;
 
@@ -175,7 +174,6 @@ class Replica {
              const std::vector<std::string>& started);
   std::map<std::string, std::string> attributes_after(std::uint32_t id, const std::string& name,
                                                       const RestartRecord& restart) const;
-  void change_level(int level);
   void judge_lost(const std::vector<model::Node>& hosts);
   void take_as_gone(std::uint32_t id, const Member& member);
   void take_as_fenced(const std::string& target, const std::string& session);

@@ -20,17 +20,7 @@ class ReplicatedCib {
   cib::Document& document() { return document_; }
 
   int level() const { return level_; }
-  bool supports(Feature feature) const { return controller::supports(level_, feature); }
-  /// Whether the feature ends if the cluster changes to that level.
-  bool loses(Feature feature, int level) const {
-    return supports(feature) && !controller::supports(level, feature);
-  }
   void set_level(int level) { level_ = level; }
-  /// The evidence, at this level, that a resource may be active.
-  cib::Evidence evidence() const {
-    return supports(Feature::lasting_evidence) ? cib::Evidence::all_operations
-                                               : cib::Evidence::last_action;
-  }
 
   std::uint64_t position() const { return position_; }
   /// Something has changed that a plan may depend on. Returns the new position.
@@ -41,7 +31,7 @@ class ReplicatedCib {
 
  private:
   cib::Document document_;
-  int level_ = 0;
+  int level_ = kOldestLevel;
   std::uint64_t position_ = 0;
 };
 

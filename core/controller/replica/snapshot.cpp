@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The replica as bytes: what a joiner is sent, and what equality of replicas is judged by. A level
-// adds its keys only while all members support it, because earlier releases compare the digests.
+// adds its keys only when the cluster has it, because the previous release compares the digests.
+#include <array>
+#include <utility>
+
 #include "core/controller/replica/replica.h"
 #include "core/controller/wire/codec.h"
 
@@ -73,6 +76,13 @@ void fields(Codec& codec, CibText& cib) {
   codec("cib", Bytes{cib.text});
 }
 
+template <class Parts>
+Json as_json(const Parts& parts) {
+  Json json = Codec::write(CibText{parts.cib.document().compact_text()});
+  json.update(Codec::write(parts));
+  return json;
+}
+
 }  // namespace
 
 static void fields(Codec& codec, RemoteNode& node) {
@@ -108,7 +118,7 @@ static void fields(Codec& codec, RemoteNode& node) {
 
 void ReplicatedCib::code(Codec& codec) {
   codec("position", position_);
-  codec.optional("level", level_, supports(Feature::lost_daemon_grace));
+  codec("level", level_);
 }
 
 void fields(Codec& codec, Configurations::Past& past) {
@@ -118,14 +128,10 @@ void fields(Codec& codec, Configurations::Past& past) {
 void Configurations::code(Codec& codec) {
   codec("past", past_);
   codec.require(!past_.empty(), "'past' is empty");
-  if (cib_.supports(Feature::fencing)) {
-    codec("accepted", accepted_);
-    codec.added("done", done_);
-  }
-  if (cib_.supports(Feature::lineage)) {
-    codec("lineage", lineage_);
-    codec("author", last_author_);
-  }
+  codec("accepted", accepted_);
+  codec("done", done_);
+  codec("lineage", lineage_);
+  codec("author", last_author_);
 }
 
 void ClusterNodes::code(Codec& codec) {
@@ -133,14 +139,10 @@ void ClusterNodes::code(Codec& codec) {
   code_members(codec.member("members"), members_);
   codec("known", known_);
   codec("facts", quorum_info_);
-  if (cib_.supports(Feature::lost_daemon_grace)) {
-    code_members(codec.member("lost"), lost_);
-  }
-  if (cib_.supports(Feature::seamless_restart)) {
-    codec("fenced", fenced_);
-    codec("restarted", restarted_);
-    codec("configured", configured_);
-  }
+  code_members(codec.member("lost"), lost_);
+  codec("fenced", fenced_);
+  codec("restarted", restarted_);
+  codec("configured", configured_);
   codec.optional("admissions", admissions_);
   if (codec.is_reading()) {
     note_down_nodes();
@@ -152,12 +154,9 @@ static void fields(Codec& codec, ForeignValue& foreign) {
 }
 
 void Attributes::code(Codec& codec) {
-  if (cib_.supports(Feature::foreign_values)) {
-    codec.member("foreign").object(foreign_, [](Codec of_node, ForeignValues& values) {
-      of_node.rows(values,
-                   [](Codec row, auto& name, auto& value) { row.list(Bytes{name}, value); });
-    });
-  }
+  codec.member("foreign").object(foreign_, [](Codec of_node, ForeignValues& values) {
+    of_node.rows(values, [](Codec row, auto& name, auto& value) { row.list(Bytes{name}, value); });
+  });
   std::map<std::pair<std::string, std::string>, std::string> flat;
   for (const auto& [node, values] : private_) {
     for (const auto& [name, text] : values) {
@@ -170,9 +169,6 @@ void Attributes::code(Codec& codec) {
       private_[key.first][key.second] = text;
     }
   });
-  if (!cib_.supports(Feature::seamless_restart)) {
-    return;
-  }
   codec("dampened_changes", dampened_changes_);
   codec.member("dampened").rows(dampened_, [](Codec row, auto& name, DampenedAttribute& held) {
     row.list(Bytes{name}, held.delay, held.serial, BytesByKey{held.values});
@@ -180,13 +176,9 @@ void Attributes::code(Codec& codec) {
 }
 
 void FencingRecords::code(Codec& codec) {
-  if (cib_.supports(Feature::fencing)) {
-    code_values(codec.member("fencings"), running_, &fencing::Fencing::target);
-    codec("past_fencings", past_);
-  }
-  if (cib_.supports(Feature::deferred_power_on)) {
-    code_values(codec.member("power_ons"), power_ons_, &fencing::Fencing::target);
-  }
+  code_values(codec.member("fencings"), running_, &fencing::Fencing::target);
+  codec("past_fencings", past_);
+  code_values(codec.member("power_ons"), power_ons_, &fencing::Fencing::target);
 }
 
 void Actions::code(Codec& codec) {
@@ -194,13 +186,9 @@ void Actions::code(Codec& codec) {
 }
 
 void RemoteNodes::code(Codec& codec) {
-  if (cib_.supports(Feature::remote_nodes)) {
-    const auto [calls, time] = connections_.state();
-    codec.member("remotes").list(all_, guests_, calls, time);
-  }
-  if (cib_.supports(Feature::resumed_state)) {
-    codec.optional("remote_failures", inherited_);
-  }
+  const auto [calls, time] = connections_.state();
+  codec.member("remotes").list(all_, guests_, calls, time);
+  codec.optional("remote_failures", inherited_);
 }
 
 void fields(Codec& codec, Replica::Parts& parts) {
@@ -215,9 +203,21 @@ void fields(Codec& codec, Replica::Parts& parts) {
 }
 
 std::string Replica::encode() const {
-  Json json = Codec::write(CibText{document().compact_text()});
-  json.update(Codec::write(*parts_));
-  return to_cbor(json);
+  return to_cbor(as_json(*parts_));
+}
+
+/// Nodes that start with equal configurations need no snapshot, because a round agrees on the rest.
+std::uint64_t Replica::digest() const {
+  constexpr std::array kKeysAtStart{"cib",   "position", "past",    "standing",  "members",
+                                    "known", "facts",    "private", "in_flight", "report"};
+  Json json = as_json(*parts_);
+  if (position() == 0) {
+    Json all = std::exchange(json, Json::object());
+    for (const char* key : kKeysAtStart) {
+      json[key] = std::move(all[key]);
+    }
+  }
+  return fingerprint(to_cbor(json));
 }
 
 Result<Replica> Replica::decode(const std::string& bytes) {

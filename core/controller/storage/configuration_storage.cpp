@@ -33,9 +33,7 @@ void ConfigurationStorage::store(bool is_suspended) {
   const auto& [version, copy, session] =
       writing_.emplace(Write{node_.cib().version(), current(), node_.session()});
   const std::string text = cib::with_lineage(node_.cib().configuration_text(),
-                                             node_.supports(Feature::lineage)
-                                                 ? node_.replica().configurations().lineage()
-                                                 : cib::Lineage());
+                                             node_.replica().configurations().lineage());
   node_.emit(StoreCib{version, cib::with_accepted(text, copy.accepted), copy.digest});
   if (!std::exchange(is_watching_, true)) {
     watched_version_ = version;
@@ -88,11 +86,9 @@ void ConfigurationStorage::report_if_current() {
   }
 }
 
-/// Members of 0.2.0 would count the report of a failure as a copy.
 void ConfigurationStorage::report(Stored report) {
   disks_.note(node_.self().id, report);
-  const Feature needed = report.error.empty() ? Feature::store_reports : Feature::store_failures;
-  if (node_.supports(needed) && node_.view().members.size() > 1) {
+  if (node_.view().members.size() > 1) {
     const bool is_author = node_.replica().configurations().last_author() == node_.session();
     node_.send_within(std::move(report), is_author ? kAuthorsDelay : Duration{0});
   }
@@ -123,7 +119,7 @@ void ConfigurationStorage::watch_disks() {
 }
 
 std::vector<std::string> ConfigurationStorage::lagging(const cib::Version& version) const {
-  return disks_.lagging(version, node_.self().id, node_.replica());
+  return disks_.lagging(version, node_.replica());
 }
 
 void ConfigurationStorage::review_lagging() {

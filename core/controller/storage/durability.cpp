@@ -42,19 +42,15 @@ void Disks::note(std::uint32_t member, const Stored& report) {
   }
 }
 
-Disks::Copy Disks::copy_on(std::uint32_t member, const cib::Version& version, std::uint32_t self,
+Disks::Copy Disks::copy_on(std::uint32_t member, const cib::Version& version,
                            const Replica& replica) const {
-  if (member != self && !replica.supports(Feature::store_reports)) {
-    return Copy::stored;  // 0.1.0 does not report its writes
-  }
   const auto found = disks_.find(member);
   if (found == disks_.end()) {
     return Copy::pending;
   }
   const auto& [success, failure] = found->second;
   // A copy with an older note could lose a round against a change that was never acknowledged.
-  const bool note_is_current =
-      !success.ring || *success.ring >= replica.nodes().quorum_info().ring.value_or(0);
+  const bool note_is_current = success.ring >= replica.nodes().quorum_info().ring.value_or(0);
   if (covers(success.version, version) && note_is_current) {
     return Copy::stored;
   }
@@ -64,7 +60,7 @@ Disks::Copy Disks::copy_on(std::uint32_t member, const cib::Version& version, st
 Durability Disks::assess(const cib::Version& version, std::uint32_t self, const model::View& view,
                          const Replica& replica) const {
   using State = Durability::State;
-  if (const Copy own = copy_on(self, version, self, replica); own != Copy::stored) {
+  if (const Copy own = copy_on(self, version, replica); own != Copy::stored) {
     return own == Copy::failed
                ? Durability{State::not_stored, disks_.at(self).failure.error}
                : Durability{State::pending, "this node has not finished writing it to disk"};
@@ -79,14 +75,13 @@ Durability Disks::assess(const cib::Version& version, std::uint32_t self, const 
   NodeIds holders;
   std::map<Copy, std::vector<std::string>> names;
   for (const std::uint32_t member : replica.nodes().seniority()) {
-    const Copy copy = copy_on(member, version, self, replica);
+    const Copy copy = copy_on(member, version, replica);
     names[copy].push_back(replica.nodes().members().at(member).name);
     if (copy == Copy::stored) {
       holders.insert(member);
     }
   }
-  const bool confirmed = quorum_info.ring || !replica.supports(Feature::store_reports);
-  if (confirmed && reaches_every_quorum(view, holders, replica.nodes().down())) {
+  if (quorum_info.ring && reaches_every_quorum(view, holders, replica.nodes().down())) {
     return {State::durable};
   }
   if (names.contains(Copy::pending)) {
@@ -99,11 +94,10 @@ Durability Disks::assess(const cib::Version& version, std::uint32_t self, const 
   return {State::at_risk, "the change is stored only on " + join(names[Copy::stored], ", ")};
 }
 
-std::vector<std::string> Disks::lagging(const cib::Version& version, std::uint32_t self,
-                                        const Replica& replica) const {
+std::vector<std::string> Disks::lagging(const cib::Version& version, const Replica& replica) const {
   std::vector<std::string> names;
   for (const std::uint32_t member : replica.nodes().seniority()) {
-    if (copy_on(member, version, self, replica) == Copy::pending) {
+    if (copy_on(member, version, replica) == Copy::pending) {
       names.push_back(replica.nodes().members().at(member).name);
     }
   }

@@ -45,8 +45,7 @@ class Disks {
                     const Replica& replica) const;
 
   /// Members that have reported neither success nor failure for that version.
-  std::vector<std::string> lagging(const cib::Version& version, std::uint32_t self,
-                                   const Replica& replica) const;
+  std::vector<std::string> lagging(const cib::Version& version, const Replica& replica) const;
   /// One sentence for each other member whose last write failed.
   std::vector<std::string> failures(std::uint32_t self, const Replica& replica) const;
 
@@ -56,8 +55,7 @@ class Disks {
     Stored success = {};
     Stored failure = {};  ///< without an error if the last write succeeded
   };
-  Copy copy_on(std::uint32_t member, const cib::Version& version, std::uint32_t self,
-               const Replica& replica) const;
+  Copy copy_on(std::uint32_t member, const cib::Version& version, const Replica& replica) const;
 
   std::map<std::uint32_t, Disk> disks_;
 };

@@ -12,30 +12,12 @@ void LiveMigrations::note_action(const DispatchedAction& action) {
   if (migration_target(action) == node_.self().name) {
     arriving_.insert(action.resource);
     has_changed_ = true;
-    if (action.task == Task::migrate_to && !node_.supports(Feature::full_history)) {
-      unrecorded_.insert(action.resource);
-    }
   }
   if (action.task == Task::migrate_to) {
     std::erase_if(all_, [&](const Migration& old) { return old.resource == action.resource; });
     all_.insert({action.resource, action.node, migration_target(action)});
     has_changed_ = true;
   }
-}
-
-bool LiveMigrations::take_overlooked(const DispatchedAction& action) {
-  if (!unrecorded_.contains(action.resource) || !changes_state(action.task)) {
-    return false;
-  }
-  const auto is_arrival = [&](const auto& entry) {
-    return entry.second.task == Task::migrate_to && entry.second.resource == action.resource &&
-           migration_target(entry.second) == node_.self().name;
-  };
-  if (std::ranges::any_of(node_.in_flight(), is_arrival)) {
-    return false;
-  }
-  unrecorded_.erase(action.resource);
-  return action.node != node_.self().name;
 }
 
 /// The plan orders the target's actions after the end of the migration. Only a probe that was

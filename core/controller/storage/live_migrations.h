@@ -21,9 +21,6 @@ class LiveMigrations {
 
   /// For an action that is in flight.
   void note_action(const DispatchedAction& action);
-  /// While a node runs 0.1.0, the history lacks the target of a live migration, so a new plan can
-  /// overlook it. Returns true, once, if this new action shows that this node was overlooked.
-  bool take_overlooked(const DispatchedAction& action);
   /// For an action whose result the replica has applied.
   void note_end(const DispatchedAction& ended);
   /// The executor now has the state of the resource.
@@ -38,7 +35,6 @@ class LiveMigrations {
   const Context& node_;
   Migrations all_;
   std::set<std::string> arriving_;
-  std::set<std::string> unrecorded_;  ///< arrivals that the history does not show
   bool has_changed_ = false;
 };
 

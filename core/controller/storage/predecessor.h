@@ -4,7 +4,6 @@
 // once, so a lost score never returns.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -17,12 +16,9 @@ namespace mainstay::controller {
 
 class Predecessor {
  public:
-  /// `level`: the highest protocol level that this node understands.
-  Predecessor(Context& node, OwnAttributes& attributes, int level)
-      : node_(node), attributes_(attributes), level_(level) {}
+  Predecessor(Context& node, OwnAttributes& attributes) : node_(node), attributes_(attributes) {}
 
-  /// `saved`: when the record was written.
-  void take_over(RestartRecord record, WallTime saved);
+  void take_over(RestartRecord record);
   /// The executor's records.
   void set_started(std::vector<std::string> resources) { started_ = std::move(resources); }
 
@@ -41,12 +37,8 @@ class Predecessor {
   };
   Result<Resumed> take_state();
 
-  /// The members of the last round, each with its level.
-  using Levels = std::map<std::uint32_t, int>;
-  /// A session begins. Sends the attributes if a member is too old to take them from the offer.
-  void restore_attributes(const Levels& levels);
   /// This node has the cluster's state. Nothing of the predecessor is needed afterwards.
-  void complete(const Levels& levels);
+  void complete();
   /// This node stops its resources alone.
   void discard_record() { record_.reset(); }
   /// All hosts of the ring have offered theirs.
@@ -54,14 +46,11 @@ class Predecessor {
 
  private:
   bool is_state_recent() const;
-  std::map<std::string, std::string> attributes_to_restore(const Levels& levels) const;
-  void adopt_attributes(const Levels& levels);
+  void adopt_attributes();
 
   Context& node_;
   OwnAttributes& attributes_;
-  int level_;
   std::optional<RestartRecord> record_;
-  WallTime saved_{};
   SavedState state_;  ///< It is large, and usually a running member has a newer one.
   std::vector<std::string> started_;
   IdleRemotes idle_remotes_;

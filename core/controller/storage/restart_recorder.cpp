@@ -43,8 +43,7 @@ void RestartRecorder::hand_over(const std::vector<DispatchedAction>& owed) {
   constexpr std::size_t kMaxSnapshot = 200UL << 20U;
   const auto* cluster = node_.place().in<InCluster>();
   may_differ_ = true;
-  if (cluster == nullptr || node_.place().is_behind() || cluster->configuration_from != 0 ||
-      !node_.supports(Feature::resumed_state)) {
+  if (cluster == nullptr || node_.place().is_behind() || cluster->configuration_from != 0) {
     return;
   }
   RestartRecord record = *(saved_ = current());
@@ -95,13 +94,11 @@ RestartRecord RestartRecorder::current() const {
     std::erase_if(record.power_ons.emplace_back(reboot).attempts,
                   [](const auto& attempt) { return attempt.outcome == fencing::Outcome::running; });
   }
-  if (node_.supports(Feature::resumed_state)) {
-    record.node = node_.self();
-    record.session = node_.session();
-    record.failures = cib::counted_failures(node_.cib(), node_.self().name);
-    record.remote_failures = node_.remotes().failures();
-    record.shutdown_locks = cib::shutdown_locks_text(node_.cib());
-  }
+  record.node = node_.self();
+  record.session = node_.session();
+  record.failures = cib::counted_failures(node_.cib(), node_.self().name);
+  record.remote_failures = node_.remotes().failures();
+  record.shutdown_locks = cib::shutdown_locks_text(node_.cib());
   return record;
 }
 

@@ -9,9 +9,7 @@
 
 namespace mainstay::controller {
 
-/// `level` is the protocol level of the cluster.
-inline DispatchedAction as_dispatched(const model::GraphAction& action, std::string key,
-                                      int level) {
+inline DispatchedAction as_dispatched(const model::GraphAction& action, std::string key) {
   return {.key = std::move(key),
           .node = action.node,
           .resource = action.resource,
@@ -21,9 +19,7 @@ inline DispatchedAction as_dispatched(const model::GraphAction& action, std::str
           .timeout = action.timeout,
           .on_fail = action.on_fail,
           .parameters = action.parameters,
-          .own_parameters = supports(level, Feature::full_history)
-                                ? std::optional(action.own_parameters)
-                                : std::nullopt,
+          .own_parameters = action.own_parameters,
           .meta = action.meta};
 }
 

@@ -7,12 +7,10 @@
 #include <pugixml.hpp>
 
 #include "core/healing/steps.h"
-#include "core/planner/planner.h"
 #include "core/scheduler/place/placement.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 #include "core/scheduler/setbacks.h"
-#include "core/scheduler/unsupported.h"
 
 namespace mainstay::controller {
 
@@ -23,11 +21,6 @@ Scheduler real_scheduler(Explainer explain, Reasons* reasons) {
       auto state = scheduler::read_cluster_state(document.root(), now);
       if (!state) {
         return state.error();
-      }
-      if (!document.attribute(planner::kRemotesUnsupported).empty()) {
-        if (auto reduced = scheduler::without_unsupported(*state)) {
-          *state = std::move(*reduced);
-        }
       }
       scheduler::PlacementTrace trace{scheduler::PlacementTrace::Detail::current_nodes};
       model::TransitionGraph graph =

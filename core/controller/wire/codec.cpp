@@ -55,8 +55,7 @@ void fields(Codec& codec, PlanReport& report) {
 }
 
 void fields(Codec& codec, fencing::Attempt& attempt) {
-  // 0.2.0 treats the name "watchdog" as the built-in device and reports success without an agent. A
-  // resource with that id therefore travels under this name, which 0.2.0 fails to find.
+  // The name "watchdog" means the built-in device, so a resource with that id has this name.
   constexpr const char* kResourceNamedWatchdog = "resource watchdog";
   const bool is_ambiguous =
       attempt.kind == fencing::DeviceKind::agent && attempt.device == fencing::kWatchdog;

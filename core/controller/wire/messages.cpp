@@ -36,7 +36,7 @@ static void fields(Codec& codec, Offer& offer) {
   codec("version", offer.version);
   codec("digest", offer.state_digest);
   codec.optional("level", offer.level);
-  codec.optional("accepted", offer.accepted, supports(offer.level, Feature::store_reports));
+  codec.added("accepted", offer.accepted);
   codec.optional("store_lost", offer.store_lost);
   codec.optional("fenced", offer.fenced);
   codec.optional("uses_remotes", offer.uses_remotes);
@@ -167,12 +167,12 @@ static void fields(Codec& codec, AdoptConfiguration& adoption) {
 
 static void fields(Codec& codec, Stored& stored) {
   codec("version", stored.version);
-  codec.optional("ring", stored.ring);
+  codec("ring", stored.ring);
   codec.optional("error", Bytes{stored.error}, !stored.error.empty());
 }
 
 static void fields(Codec& codec, Barrier& barrier) {
-  codec.added("number", barrier.number);
+  codec("number", barrier.number);
 }
 
 static void fields(Codec& codec, FenceRequested& asked) {
@@ -181,7 +181,7 @@ static void fields(Codec& codec, FenceRequested& asked) {
   codec("action", asked.action);
   codec("client", asked.client);
   codec("origin", asked.origin);
-  codec.added("timing", asked.timing);
+  codec("timing", asked.timing);
 }
 
 static void fields(Codec& codec, FenceStep& step) {
@@ -195,7 +195,7 @@ static void fields(Codec& codec, FenceStepEnded& ended) {
   codec("number", ended.number);
   codec("outcome", Numbered{ended.outcome, fencing::Outcome::lost});
   codec("reason", Bytes{ended.reason});
-  codec.added("declined", ended.declined);
+  codec("declined", ended.declined);
 }
 
 static void fields(Codec& codec, FenceEnded& ended) {

@@ -44,13 +44,13 @@ struct Offer {
   cib::Version version;
   std::uint64_t state_digest = 0;  ///< equal digests: equal replicas
   int level = 0;                   ///< the highest that it understands
-  cib::Accepted accepted = {};     ///< from level 2 on
+  cib::Accepted accepted = {};
   /// Set in the first join of a mainstayd that replaces another one on the same boot.
   std::optional<RestartRecord> restart = {};
-  bool store_lost = false;            ///< see StoreLost; earlier releases ignore it
-  std::set<std::string> fenced = {};  ///< see ClusterNodes::fenced(); earlier releases ignore it
-  bool uses_remotes = false;  ///< its cluster admits no member without Feature::remote_nodes
-  /// The resources that may be active on the sender. Earlier releases ignore this and the rest.
+  bool store_lost = false;            ///< see StoreLost
+  std::set<std::string> fenced = {};  ///< see ClusterNodes::fenced()
+  bool uses_remotes = false;          ///< only 0.5.0 reads it
+  /// The resources that may be active on the sender.
   std::vector<std::string> started = {};
   bool has_been_member = false;   ///< on this boot, and has not left cleanly since
   IdleRemotes idle_remotes = {};  ///< of an earlier mainstayd in this ring
@@ -59,7 +59,7 @@ struct Offer {
   bool is_forced = false;     ///< its cluster runs with a quorum that an administrator has forced
 };
 
-/// The round ends here, without those who have not offered yet. From level 1 on.
+/// The round ends here, without those who have not offered yet.
 struct EndRound {
   std::uint64_t ballot = 0;
 };
@@ -68,7 +68,7 @@ struct EditCib {
   std::uint64_t request = 0;  ///< of the sender's client; 0 if no client waits
   cib::Change change;
   cib::Origin origin;
-  std::string once = {};  ///< of changes with one such key the first alone counts. From level 2 on
+  std::string once = {};  ///< of changes with one such key the first alone counts.
 };
 struct SwapCib {
   std::uint64_t request = 0;
@@ -76,7 +76,7 @@ struct SwapCib {
   cib::Origin origin;
 };
 
-/// Feature::lineage: the sender has lost the join round, but its configuration has won. It is void
+/// The sender has lost the join round, but its configuration has won. It is void
 /// unless the cluster's configuration still has the lineage that it `replaces`.
 struct AdoptConfiguration {
   std::string xml;
@@ -95,18 +95,18 @@ struct DispatchedAction {
   Duration timeout{0};
   std::string on_fail;
   model::Values parameters;
-  /// Names of those that only the operation has. From level 2 on.
+  /// Names of those that only the operation has.
   std::optional<std::vector<std::string>> own_parameters = {};
   model::Values meta;
   bool operator==(const DispatchedAction&) const = default;
 };
 struct RunActions {
   std::vector<DispatchedAction> actions;
-  /// By key: why a role is withdrawn. Only logs use it, and earlier releases ignore it.
+  /// By key: why a role is withdrawn. Only logs use it.
   std::map<std::string, std::string> reasons = {};
 };
 
-/// Feature::owed_notifications: the DC, or the next one, must send these. See OwedNotifications.
+/// The DC, or the next one, must send these. See OwedNotifications.
 struct OweNotifications {
   std::vector<DispatchedAction> notifications;
 };
@@ -129,8 +129,7 @@ struct OperationResult {
   Duration queued{0};
   /// For a recurring action: its agent also reports changes.
   bool watched = false;
-  std::optional<model::ParameterKinds> kinds = {};  ///< from level 2 on, if the agent reports them
-  /// Without Feature::outages, every failure is an ordinary one.
+  std::optional<model::ParameterKinds> kinds = {};  ///< if the agent reports them
   model::FailureKind failure_kind = model::FailureKind::ordinary;
 };
 /// A recurring operation was ended as ordered.
@@ -154,7 +153,7 @@ struct NodeAttribute {
   std::optional<std::string> value;
   std::uint64_t request = 0;  ///< of the sender's client; 0 for an update by an agent
   bool is_private = false;
-  /// Feature::shared_dampening: the value is held until no node has changed the attribute for this
+  /// The value is held until no node has changed the attribute for this
   /// long.
   Duration dampening{0};
 };
@@ -165,13 +164,13 @@ struct WriteDampened {
   std::uint64_t serial = 0;
 };
 
-/// The coordinator has done what it could to switch a fenced node on. From level 3 on.
+/// The coordinator has done what it could to switch a fenced node on.
 struct PowerOnEnded {
   std::string id;       ///< of the reboot
   std::string failure;  ///< empty if the node is on, or must stay off
 };
 
-/// The first message of a node that joins after it was fenced. From level 3 on.
+/// The first message of a node that joins after it was fenced.
 struct Returned {
   /// Fabric fencing has left its resources running, so it must not regain access to storage.
   bool survived = false;
@@ -181,25 +180,25 @@ struct Returned {
 struct ShutdownNode {};
 /// The sender's last word: it has nothing left to do.
 struct Leaving {};
-/// Feature::resumed_state: the sender has recorded the Leaving of that member, which may now exit.
+/// The sender has recorded the Leaving of that member, which may now exit.
 struct Witnessed {
   std::uint32_t node = 0;
 };
-/// The DC has waited long enough for the mainstayd of a host that is in the ring. From level 1 on.
+/// The DC has waited long enough for the mainstayd of a host that is in the ring.
 struct GiveUp {
   std::uint32_t node = 0;
-  bool is_tolerated = false;  ///< Feature::absent_nodes: the node only becomes absent
+  bool is_tolerated = false;  ///< the node only becomes absent
 };
-/// Feature::silent_members: that member has sent nothing for long, and becomes a lost daemon.
+/// That member has sent nothing for long, and becomes a lost daemon.
 struct MemberSilent {
   std::uint32_t node = 0;
   std::string session;
 };
-/// The sender has the configuration up to that version on disk. From level 2 on.
+/// The sender has the configuration up to that version on disk.
 struct Stored {
   cib::Version version;
-  std::optional<std::uint64_t> ring = {};  ///< of the cib::Accepted note; 0.2.0 omits it
-  std::string error = {};  ///< Feature::store_failures: the write failed for this reason
+  std::uint64_t ring = 0;  ///< of the cib::Accepted note
+  std::string error = {};  ///< the write failed for this reason
 };
 
 /// When it returns to its sender, all earlier messages have been delivered there. Other members can
@@ -209,7 +208,7 @@ struct Barrier {
 };
 
 /// Requests fencing or unfencing ("on"). An operation in progress for that node continues, and is
-/// extended if this request needs more. This and the next four: from level 2 on.
+/// extended if this request needs more.
 struct FenceRequested {
   std::string id;
   std::string target;
@@ -249,7 +248,7 @@ struct QuorumInfo {
   bool quorate = false;
   std::vector<model::Node> hosts;
   std::vector<model::Node> configured;
-  /// The ring's number, if this partition is confirmed (InCluster). From level 2 on.
+  /// The ring's number, if this partition is confirmed (InCluster).
   std::optional<std::uint64_t> ring = {};
   bool operator==(const QuorumInfo&) const = default;
 };
@@ -259,14 +258,14 @@ struct PlanReport {
   std::uint64_t position = 0;
   bool idle = false;
   std::vector<std::string> blocked;
-  std::vector<std::string> waiting = {};  ///< Feature::named_waits: see planner::Plan::waits
-  /// Feature::ignored_attributes, if it is idle: the report stays valid after the change of a
+  std::vector<std::string> waiting = {};  ///< see planner::Plan::waits
+  /// If it is idle: the report stays valid after the change of a
   /// transient attribute whose name begins with none of these.
   std::optional<std::vector<std::string>> inputs = {};
   bool operator==(const PlanReport&) const = default;
 };
 
-/// Feature::records. `request`: the sender's client that waits for a write, or 0.
+/// `request`: the sender's client that waits for a write, or 0.
 struct RecordMessage {
   records::Message message;
   std::uint64_t request = 0;

@@ -28,9 +28,9 @@ bool may_embed(const Message& message) {
                       NodeAttribute, RecordMessage, Stored>(message);
 }
 
-void unpack_into(Envelope& envelope, packing::Unpacker& unpack, int level) {
+void unpack_into(Envelope& envelope, packing::Unpacker& unpack) {
   const std::uint64_t type = unpack.number();
-  if (type == kEmbedded && supports(level, Feature::merged_messages)) {
+  if (type == kEmbedded) {
     Result<Envelope> embedded = decode(unpack.text());
     if (!embedded) {
       throw std::runtime_error(embedded.error().context);
@@ -58,10 +58,7 @@ void unpack_into(Envelope& envelope, packing::Unpacker& unpack, int level) {
 
 }  // namespace
 
-std::optional<std::string> pack(const Envelope& envelope, int level) {
-  if (!supports(level, Feature::packed_messages)) {
-    return std::nullopt;
-  }
+std::optional<std::string> pack(const Envelope& envelope) {
   if (const auto* run = std::get_if<RunActions>(&envelope.message)) {
     return pack_as(kPackedRun, envelope, *run);
   }
@@ -69,7 +66,7 @@ std::optional<std::string> pack(const Envelope& envelope, int level) {
       result != nullptr && result->failure_kind == model::FailureKind::ordinary) {
     return pack_as(kPackedResult, envelope, *result);
   }
-  if (!supports(level, Feature::merged_messages) || !may_embed(envelope.message)) {
+  if (!may_embed(envelope.message)) {
     return std::nullopt;
   }
   std::string bytes;
@@ -77,11 +74,11 @@ std::optional<std::string> pack(const Envelope& envelope, int level) {
   return bytes;
 }
 
-Result<std::vector<Envelope>> decode_all(std::string_view bytes, int level) {
+Result<std::vector<Envelope>> decode_all(std::string_view bytes) {
   std::vector<Envelope> all;
   const bool is_packed = bytes.starts_with(kPackedRun) || bytes.starts_with(kPackedResult) ||
                          bytes.starts_with(kEmbedded);
-  if (!is_packed || !supports(level, Feature::packed_messages)) {
+  if (!is_packed) {
     Result<Envelope> one = decode(bytes);
     if (!one) {
       return one.error();
@@ -91,7 +88,7 @@ Result<std::vector<Envelope>> decode_all(std::string_view bytes, int level) {
   }
   try {
     for (packing::Unpacker unpack(bytes); !unpack.at_end();) {
-      unpack_into(all.emplace_back(), unpack, level);
+      unpack_into(all.emplace_back(), unpack);
     }
     return all;
   } catch (const std::exception& error) {

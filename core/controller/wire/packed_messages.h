@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The wire form of actions and results with Feature::packed_messages. A large transition sends tens
-// of thousands of them, and CBOR would take a third of the daemon's time. With
-// Feature::merged_messages, the other frequent messages can stand between them.
+// The compact wire form of actions and results. A large transition sends tens of thousands of them,
+// and CBOR would take a third of the daemon's time. The other frequent messages can stand between
+// them.
 #pragma once
 
 #include <optional>
@@ -13,12 +13,10 @@
 
 namespace mainstay::controller {
 
-/// Packed messages can be concatenated. None if the message needs a payload of its own at that
-/// protocol level.
-std::optional<std::string> pack(const Envelope& envelope, int level = kLevel);
+/// Packed messages can be concatenated. None if the message needs a payload of its own.
+std::optional<std::string> pack(const Envelope& envelope);
 
-/// Reads a sequence of packed messages, or one message of encode(), as a release of that
-/// protocol level does. Errors: as for decode().
-Result<std::vector<Envelope>> decode_all(std::string_view bytes, int level = kLevel);
+/// Reads a sequence of packed messages, or one message of encode(). Errors: as for decode().
+Result<std::vector<Envelope>> decode_all(std::string_view bytes);
 
 }  // namespace mainstay::controller

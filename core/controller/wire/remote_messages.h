@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The ordered messages about remote nodes (Feature::remote_nodes). A message with a `round` is void
+// The ordered messages about remote nodes . A message with a `round` is void
 // unless that is still the node's RemoteNode::round.
 #pragma once
 
@@ -30,7 +30,7 @@ struct Welcome {
   /// report. The number is 0 while the action runs.
   std::map<std::string, std::uint64_t> actions{};
   bool runs_resources = false;
-  std::vector<std::string> started{};  ///< the resources that may be active; 0.3.0 sends none
+  std::vector<std::string> started{};  ///< the resources that may be active
 };
 
 /// The sender has a session with the node.
@@ -45,7 +45,7 @@ struct RemoteUnreachable {
   LinkFault fault = LinkFault::closed;
   std::string reason{};
 };
-/// The DC has waited long enough for a session. With Feature::absent_nodes, a node whose loss is
+/// The DC has waited long enough for a session. A node whose loss is
 /// tolerated only becomes absent.
 struct RemoteLost {
   std::string node{};

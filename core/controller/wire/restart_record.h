@@ -70,14 +70,13 @@ struct RestartRecord {
   std::map<std::string, std::string> idle_remotes{};
   IdleRemotes shared_idle_remotes{};  ///< if the ring has other nodes
 
-  // Feature::resumed_state
   model::Node node{};  ///< the one that has written this
   std::string session{};
   /// These three forbid starts, so they are valid in any ring.
   cib::Failures failures{};  ///< of this node
   RemoteFailures remote_failures{};
   std::string shutdown_locks{};  ///< see cib::shutdown_locks_text()
-  records::Standing standing{};  ///< Feature::records
+  records::Standing standing{};
   std::optional<Resumable> resumable{};
   SavedState state{};  ///< It belongs to `resumable`, and is never sent.
   bool operator==(const RestartRecord&) const = default;

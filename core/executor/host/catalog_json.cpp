@@ -180,7 +180,6 @@ Result<Plugin> parse_inspection(const std::string& file, std::string_view text) 
 std::string render_catalog(const Inventory& inventory) {
   Json out = {{"agents", Json::array()}, {"partial", Json::array()}, {"bad", Json::array()}};
   for (const Plugin& plugin : inventory.plugins) {
-    // A daemon of an earlier release would send all actions to an entry of "agents".
     out[plugin.info.partial ? "partial" : "agents"].push_back(to_json(plugin));
   }
   for (const BadPlugin& bad : inventory.bad) {

@@ -50,7 +50,7 @@ struct Options {
   std::string state_directory = "/run/resource-agents";
   std::string secrets_directory = executor::ScriptPlaces{}.secrets_directory();
   int fd = -1;
-  std::uint64_t protocol = executor::kFirstProtocol;
+  std::uint64_t protocol = 0;  ///< Unused: the daemon checks ReadyFrame::protocol.
   bool shell = false;
   bool list = false;
   bool types = false;
@@ -68,7 +68,6 @@ ocf::Installation installation_of(const Options& options) {
 }
 
 void prepare_to_serve(const Options& options) {
-  speak(options.protocol);
   leave_no_core();
   log_without_waiting();  // a journal that stands still fails no monitor
   // The children of agents must not hold the socket open.
@@ -154,7 +153,6 @@ int serve_plugin_of_agent(const Places& places, const Options& options) {
   const Result<std::string> file =
       plugin_for(places, options.agent, options.parameters.value_or(""));
   if (!file) {
-    speak(options.protocol);
     refuse(UniqueFd(options.fd), file.error().context);
     return 1;
   }

@@ -26,38 +26,8 @@
 
 namespace mainstay::executor::host {
 
-namespace {
-
-std::uint64_t spoken = executor::kProtocol;  // NOLINT(*-avoid-non-const-global-variables): one peer
-
-/// What a daemon of an earlier release does not know is left out.
-executor::Frame as_spoken(executor::Frame frame) {
-  if (auto* hello = std::get_if<executor::ReadyFrame>(&frame)) {
-    hello->protocol = spoken;
-  } else if (auto* ended = std::get_if<executor::EndedFrame>(&frame)) {
-    if (spoken < 6) {
-      ended->kinds.reset();
-    }
-    if (spoken < 8 && ended->ending > executor::Ending::declined) {
-      ended->ending = executor::Ending::done;
-    }
-  }
-  return frame;
-}
-
-}  // namespace
-
-void speak(std::uint64_t protocol) {
-  spoken = std::min(protocol, executor::kProtocol);
-}
-
 void send_frame(const UniqueFd& socket, const executor::Frame& frame) {
-  const auto* const report = std::get_if<executor::ReportFrame>(&frame);
-  if (report != nullptr && spoken < (report->kind == model::AgentReport::Kind::details ? 9 : 7)) {
-    return;
-  }
-  const Result<std::string> bytes =
-      spoken == executor::kProtocol ? executor::encode(frame) : executor::encode(as_spoken(frame));
+  const Result<std::string> bytes = executor::encode(frame);
   if (!bytes) {
     log(LogLevel::error, "agent_host_io_failed", bytes.error().context);
     return;

@@ -14,9 +14,6 @@ inline constexpr std::size_t kMaxWorkers = 128;
 /// run and leaves the process by _exit: a worker may be blocked in an agent for good.
 [[noreturn]] void serve(const UniqueFd& socket, ActionRunner& runner);
 
-/// What the peer understands; before anything is sent.
-void speak(std::uint64_t protocol);
-
 /// Threading: any.
 void send_frame(const UniqueFd& socket, const executor::Frame& frame);
 

@@ -301,7 +301,7 @@ class Probes {
       return erasure == model::Erasure::release ? model::kReleases : nullptr;
     }
     if (erasure == model::Erasure::refresh) {
-      // The mark takes no account of rules, and 0.4.0 writes no other mark for a refresh.
+      // The mark takes no account of rules.
       return !resource.managed || plan_.node(node).maintenance ? model::kAdoptsParameters : nullptr;
     }
     return erasure == model::Erasure::join ? nullptr : model::kAdoptsParameters;

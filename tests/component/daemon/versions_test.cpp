@@ -7,32 +7,21 @@
 namespace mainstay::daemon {
 namespace {
 
-controller::ClusterInfo cluster(int level, model::PrivateAttributes reported) {
+controller::ClusterInfo cluster(model::PrivateAttributes reported) {
   controller::ClusterInfo info;
-  info.level = level;
   info.view.members = {model::Member{{1, "node1"}}, model::Member{{2, "node2"}}};
   info.private_attributes = std::move(reported);
   return info;
 }
 
 TEST(Versions, AreNamedWhileTheyDiffer) {
-  EXPECT_EQ(
-      node::differing_versions(cluster(2, {{"node1", {{model::kVersionAttribute, "0.3.0"}}},
-                                           {"node2", {{model::kVersionAttribute, "0.2.0"}}}})),
-      "the nodes run different versions of mainstay: node1 runs 0.3.0, node2 runs 0.2.0. "
-      "New features are enabled when all nodes are upgraded");
-  EXPECT_EQ(
-      node::differing_versions(cluster(2, {{"node1", {{model::kVersionAttribute, "0.2.0"}}},
-                                           {"node2", {{model::kVersionAttribute, "0.2.0"}}}})),
-      "");
-}
-
-TEST(Versions, TheFirstReleaseDoesNotTell) {
-  const model::PrivateAttributes reported = {{"node2", {{model::kVersionAttribute, "0.2.0"}}}};
-  EXPECT_EQ(node::differing_versions(cluster(0, reported)),
-            "the nodes run different versions of mainstay: node1 runs 0.1.0, node2 runs 0.2.0. "
+  EXPECT_EQ(node::differing_versions(cluster({{"node1", {{model::kVersionAttribute, "0.6.0"}}},
+                                              {"node2", {{model::kVersionAttribute, "0.5.0"}}}})),
+            "the nodes run different versions of mainstay: node1 runs 0.6.0, node2 runs 0.5.0. "
             "New features are enabled when all nodes are upgraded");
-  EXPECT_EQ(node::differing_versions(cluster(1, reported)), "") << "who has just come will tell";
+  EXPECT_EQ(node::differing_versions(cluster({{"node1", {{model::kVersionAttribute, "0.5.0"}}},
+                                              {"node2", {{model::kVersionAttribute, "0.5.0"}}}})),
+            "");
 }
 
 }  // namespace

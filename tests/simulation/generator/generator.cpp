@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "core/controller/wire/features.h"
 #include "tests/simulation/generator/command_generator.h"
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/generator/random.h"
@@ -66,7 +67,7 @@ class Generator {
     maybe(10, "compact");
     maybe(10, "batch-limit", {"1"});
     if (random_.percent(12)) {
-      scenario_.settings["old-level"] = std::to_string(random_.one_of({0, 2, 2, 3, 3}));
+      scenario_.settings["old-level"] = std::to_string(controller::kOldestLevel);
       scenario_.settings["old-from"] = std::to_string(any_node());
     }
   }
@@ -79,11 +80,6 @@ class Generator {
     // With last_man_standing the watchdog does not count, so the cluster needs another device.
     if (scenario_.setting("quorum") == "last_man_standing" && has_watchdog(scenario_)) {
       scenario_.settings["fencing"] = "power-watchdog";
-    }
-    // Fabric and watchdog fencing are safe only from 0.3.0 on.
-    if (predates_0_3(scenario_) &&
-        (has_watchdog(scenario_) || !fabric_devices(scenario_).empty())) {
-      scenario_.settings.erase("fencing");
     }
     maybe(40, "fence-delay", {"node1:5s", "node2:5s", "node1:20s;node2:2s"});
     maybe(10, "random-fence-delay", {"8s"});
@@ -110,8 +106,8 @@ class Generator {
     maybe(50, "dampen", {"5000"});
     maybe(50, "stickiness", {"100"});
     maybe(40, "failure-timeout");
-    maybe(predates_0_3(scenario_) ? 0 : 20, "allow-migrate");
-    maybe(can_fence(scenario_) ? 10 : 0, "on-fail", {"fence"});
+    maybe(20, "allow-migrate");
+    maybe(has_fencing(scenario_) ? 10 : 0, "on-fail", {"fence"});
     if (random_.percent(50)) {
       scenario_.settings["prefer"] = node_name(any_node());
     }
@@ -126,7 +122,7 @@ class Generator {
   }
 
   void choose_remotes() {
-    if (scenario_.seed % 4 != 0 || predates_0_3(scenario_)) {
+    if (scenario_.seed % 4 != 0) {
       return;
     }
     maybe(100, "remotes", {"1", "1", "2"});

@@ -231,21 +231,13 @@ std::string provider_of(NodeId id) {
   return id == kReplicaNode ? "I" : id == kGuestNode ? container_of(id) : node_name(id);
 }
 
-bool predates_0_3(const Scenario& scenario) {
-  return scenario.number("old-level", 3) < 3;
-}
-
 bool has_fencing(const Scenario& scenario) {
   return scenario.setting("fencing") != "none";
 }
 
-bool can_fence(const Scenario& scenario) {
-  return has_fencing(scenario) && scenario.setting("old-level") != "0";
-}
-
 bool heals_itself(const Scenario& scenario) {
-  return scenario.has("self-healing") && !scenario.has("old-level") &&
-         !scenario.sets("self-healing=false") && !scenario.sets("failure-timeout=");
+  return scenario.has("self-healing") && !scenario.sets("self-healing=false") &&
+         !scenario.sets("failure-timeout=");
 }
 
 bool has_watchdog(const Scenario& scenario) {

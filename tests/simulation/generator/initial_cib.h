@@ -22,11 +22,7 @@ std::vector<NodeId> remote_ids(const Scenario& scenario);
 std::string container_of(NodeId id);
 /// The configured resource on which the connection to a remote or guest node depends.
 std::string provider_of(NodeId id);
-/// Whether some nodes begin with 0.1.0 or 0.2.0.
-bool predates_0_3(const Scenario& scenario);
 bool has_fencing(const Scenario& scenario);
-/// The first release has no fencing.
-bool can_fence(const Scenario& scenario);
 bool has_watchdog(const Scenario& scenario);
 /// Whether self-healing clears the failures of every resource, during the whole run.
 bool heals_itself(const Scenario& scenario);

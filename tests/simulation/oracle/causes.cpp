@@ -59,19 +59,13 @@ bool has_died_unseen(World& world, const std::string& id) {
                              [&](NodeId node) { return !world.node(node).services.contains(id); });
 }
 
-bool all_support(const World& world, controller::Feature feature) {
-  return std::ranges::all_of(world.nodes, [feature](const Node& node) {
-    return !node.daemon || controller::supports(node.daemon->level(), feature);
-  });
-}
-
 }  // namespace
 
 bool Causes::is_harmless(const Args& args) const {
   const std::string line = join(args, " ");
   const auto begins_line = [&line](std::string_view words) { return line.starts_with(words); };
   if (std::ranges::any_of(kErasures, begins_line)) {
-    return all_support(world_, controller::Feature::lasting_evidence);
+    return true;
   }
   // As in Pacemaker, an unmanaged resource cannot follow its primary, so it attracts the primary.
   if (std::ranges::any_of(kMaintenance, begins_line) ||
@@ -116,8 +110,7 @@ void Causes::on_membership_change() {
 /// The manual states these conditions for a restart that leaves the resources running.
 bool Causes::is_restart_seamless() const {
   return !world_.so_far.sets("lost-daemon-timeout=0s") &&
-         !world_.so_far.sets("lost-daemon-timeout=5s") &&
-         all_support(world_, controller::Feature::seamless_restart);
+         !world_.so_far.sets("lost-daemon-timeout=5s");
 }
 
 void Causes::on_fault(Node& node, const Step& step, Reach reach) {
@@ -147,14 +140,6 @@ void Causes::on_command(Node& node, const Args& args) {
     std::ranges::for_each(failed_nodes_, [this](NodeId id) { condemn(id); });
   }
   if (args[0] == "restart" || args[0] == "upgrade") {
-    // 0.1.0 shuts down for a restart. As in Pacemaker, a node that leaves unmanaged resources
-    // behind is fenced when they are managed again.
-    const bool leaves_resources = node.daemon && node.daemon->level() == 0 &&
-                                  !world_.plans.configurations().empty() &&
-                                  !world_.plans.configurations().back().manages_everything();
-    if (leaves_resources) {
-      world_.oracle.on_fault(Duration{0});
-    }
     if (!is_restart_seamless()) {
       add_cluster(Duration{0});
     }

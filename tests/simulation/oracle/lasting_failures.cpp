@@ -67,7 +67,7 @@ void LastingFailures::on_action(const Node& node, const model::ActionRequest& re
   const TimePoint end = world_.loop.now() + outcome.took;
   last_start_ = action == "start" ? std::max(last_start_, end) : last_start_;
   const bool failed = outcome.exit_code != model::kOcfOk;
-  const bool blocks = action == "stop" && !can_fence(world_.scenario);
+  const bool blocks = action == "stop" && !has_fencing(world_.scenario);
   const bool bans = action == "start" && keeps_bans(world_.scenario) &&
                     outcome.status != model::OperationStatus::not_installed;
   // Only fencing would have erased the fail count of the earlier stop.
@@ -80,18 +80,13 @@ void LastingFailures::on_action(const Node& node, const model::ActionRequest& re
 
 void LastingFailures::on_failure(const model::ResourceEvent& result) {
   // The connection to a guest has no agent, and its failed start bans it like any other resource.
-  // Until 0.4.0, so does that to a remote node if the daemons restart before they lift the ban.
-  const NodeId connected = node_id(result.resource);
-  const bool may_be_old = connected >= kFirstRemoteNode && world_.scenario.has("old-level");
-  if (result.task == "start" && keeps_bans(world_.scenario)) {
-    if (!container_of(connected).empty() || (may_be_old && world_.scenario.sets("restart"))) {
-      add_lasting(result.resource, world_.loop.now());
-    } else if (may_be_old) {
-      require_cleanup(world_.loop.now());  // The final upgrade is such a restart.
-    }
+  if (result.task == "start" && keeps_bans(world_.scenario) &&
+      !container_of(node_id(result.resource)).empty()) {
+    add_lasting(result.resource, world_.loop.now());
   }
   failed_.insert(primitive_of(result.resource));
-  const bool awaits_fencing = world_.scenario.sets("on-fail=fence") && !can_fence(world_.scenario);
+  const bool awaits_fencing =
+      world_.scenario.sets("on-fail=fence") && !has_fencing(world_.scenario);
   if (awaits_fencing || std::ranges::any_of(unforgiving(world_.scenario), [this](auto each) {
         return world_.scenario.sets(each);
       })) {
@@ -104,10 +99,6 @@ void LastingFailures::on_unanswered(const std::string& task, const std::string& 
                                     NodeId node) {
   if (task == "start") {
     unanswered_starts_[primitive_of(resource)].insert(node);
-  }
-  // Beside an earlier release, a silent daemon is not treated as lost before its actions time out.
-  if (world_.scenario.has("old-level")) {
-    add_lasting(resource, world_.loop.now());
   }
 }
 

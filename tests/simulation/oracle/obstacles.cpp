@@ -78,8 +78,6 @@ Exception unrecoverable_remote(World& world, const NodeSet& members) {
 }  // namespace
 
 Exception obstacle_of(World& world, const NodeSet& members) {
-  const bool has_first_release = std::ranges::any_of(
-      world.nodes, [](const Node& node) { return node.daemon && node.daemon->level() == 0; });
   // A node cannot fence with a device that has cut it off, and a fencing requires all paths.
   const Args paths = fabric_devices(world.scenario);
   const bool is_cut_off = std::ranges::any_of(members, [&](NodeId id) {
@@ -106,8 +104,7 @@ Exception obstacle_of(World& world, const NodeSet& members) {
     return id <= node_count(world.scenario) && !world.node(id).is_store_damaged();
   });
   const Exception of_remote = unrecoverable_remote(world, members);
-  return first_of({{has_first_release, "a node runs 0.1.0"},
-                   {is_cut_off, "a member has lost its storage"},
+  return first_of({{is_cut_off, "a member has lost its storage"},
                    {has_disabled_device(world), "a fence device is disabled"},
                    {!has_configuration, "no member has the configuration"},
                    {is_watchdog_unknown, "the watchdog of a missing node is unknown"},

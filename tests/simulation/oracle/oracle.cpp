@@ -219,12 +219,11 @@ void Oracle::on_fenced(const Node& node) {
   const bool any_stopped = std::ranges::any_of(world_.machines, [this](const Node* each) {
     return world_.administrator.has_stopped(each->id);
   });
-  // An added node is unseen, too, unless a running cluster of 0.3.0 or later sees it being added.
+  // An added node is unseen, too, unless a running cluster sees it being added.
   // So is a remote node whose connection the configuration does not allow to start.
   const bool may_be_unseen =
       node.is_remote() ? !world_.links.was_ever_connected(node.id)
-                       : node.id > node_count(world_.scenario) &&
-                             (predates_0_3(world_.scenario) || world_.scenario.has("cold"));
+                       : node.id > node_count(world_.scenario) && world_.scenario.has("cold");
   if (!had_fault_) {
     record({"needless-fencing", kAnyResource,
             formatted("{} is fenced without any fault", node.name),
@@ -244,11 +243,6 @@ void Oracle::on_acknowledged(const Node& node, const Args& args) {
       std::ranges::any_of(args, [this](const std::string& id) { return removed_.contains(id); });
   const std::string evidence = evidence_of(args);
   if (is_removed || evidence.empty()) {
-    return;
-  }
-  // Until the upgrade to 0.3.0 is complete, changes are acknowledged by weaker rules.
-  if (!controller::supports(node.controller()->info().level, controller::Feature::store_failures)) {
-    record({.promise = "durability", .exception = "a node runs 0.1.0 or 0.2.0"});
     return;
   }
   acknowledged_[evidence] = join(args, " ");

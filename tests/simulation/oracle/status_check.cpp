@@ -152,11 +152,6 @@ class Exceptions {
     const bool may_be_unmonitored = world_.so_far.sets("service-crash") &&
                                     world_.plans.last() != nullptr &&
                                     (world_.plans.last()->has_blocked || is_blocked);
-    // With the history that 0.1.0 records, a failure can expire before its recovery has begun.
-    const bool may_forget = world_.so_far.sets("failure-timeout") &&
-                            std::ranges::any_of(world_.nodes, [](const Node& node) {
-                              return node.daemon && node.daemon->level() == 0;
-                            });
     const Exception frozen = configuration_.primitives.contains(id)
                                  ? freeze_of(world_, configuration_, partition_.members, id)
                                  : Exception();
@@ -166,7 +161,6 @@ class Exceptions {
                      {world_.releases.is_released(node_id(fact.node), id),
                       "a refresh has released the resource"},
                      {awaits_stops, kBlockedStop},
-                     {may_forget, "failure-timeout, with 0.1.0"},
                      {may_be_unmonitored, "a service has crashed, and an action is blocked"},
                      {!partition_.is_repaired && world_.failures.may_be_overlooked(id),
                       "an option hides failures"},

@@ -22,7 +22,7 @@ Exception unfenced_failover(const World& world, const std::string& resource) {
                               world.corosync.nodelist().size() > 2 &&
                               !fabric_devices(scenario).empty();
   return first_of(
-      {{!can_fence(scenario), "stonith-enabled=false, or a node with 0.1.0"},
+      {{!has_fencing(scenario), "stonith-enabled=false"},
        {scenario.sets("startup-fencing=false"), "startup-fencing=false"},
        {fences_blindly, "no-quorum-policy=ignore with fabric fencing"},
        {concerns(world, owners_of(world, {"requires=quorum", "requires=nothing"}), resource),
@@ -46,29 +46,6 @@ bool saves_probes(const World& world, const std::string& resource) {
                  owners_of(world, {"enable-startup-probes=false", "resource-discovery=never",
                                    "resource-discovery=exclusive"}),
                  resource);
-}
-
-/// With a member of an earlier release, only probes and pending operations show what runs.
-Exception hidden_resource(const World& world, const Check& check) {
-  const bool is_hidden =
-      world.scenario.has("old-level") &&
-      (saves_probes(world, check.resource) ||
-       affects(world, owners_of(world, {"record-pending=false"}), check.resource));
-  return is_hidden ? "an option that saves probes, with an earlier release" : "";
-}
-
-/// A replica of 0.2.0 takes the loss of a stopping node for its shutdown. Only the history then
-/// causes a fencing. All members must compute the same state, so a later release cannot differ.
-Exception lost_during_shutdown(const World& world, const Check& check) {
-  const auto was_left_running = [&](const Node& node) {
-    return node.stops_beside_0_2 && std::ranges::any_of(node.services, [&](const auto& service) {
-             return primitive_of(service.first) == check.resource;
-           });
-  };
-  const bool is_hidden = world.causes.has_disturbed_a_node() &&
-                         (world.so_far.sets("refresh") || world.so_far.sets("cleanup")) &&
-                         std::ranges::any_of(world.nodes, was_left_running);
-  return is_hidden ? "a refresh and the loss of a stopping node, with 0.2.0" : "";
 }
 
 /// A remote node has no record of a resource that arrived by a migration, until `migrate_from`.
@@ -102,17 +79,12 @@ Exception held_resource(const World& world, const Check& check) {
 }
 
 Exception missing_fencing(const World& world, const Check& check) {
-  // A lost node may return with a fence device that has moved, because 0.1.0 cannot fence.
-  const bool doubles_device =
-      world.scenario.sets("old-level=0") &&
-      (world.so_far.sets("on-fail=fence") || world.so_far.sets("multiple-active=block"));
   // Such a resource also starts on a node that is still cut off from its data.
   const bool skips_unfencing =
       !fabric_devices(world.scenario).empty() &&
       affects(world, owners_of(world, {"requires=nothing", "requires=quorum", "requires=fencing"}),
               check.resource);
-  return first_of({{doubles_device, "on-fail=fence or multiple-active=block, with 0.1.0"},
-                   {skips_unfencing, "fabric fencing without requires=unfencing"}});
+  return skips_unfencing ? "fabric fencing without requires=unfencing" : "";
 }
 
 struct Waiver {
@@ -122,12 +94,10 @@ struct Waiver {
 
 constexpr auto kWaivers = std::to_array<Waiver>({
     {"split-brain", split_brain},
-    {"split-brain", lost_during_shutdown},
     {"order", ignored_failure},
     {"recovery", held_resource},
     {"status", held_resource},
     {"recovery", missing_fencing},
-    {"", hidden_resource},
     {"", forgotten_migration},
 });
 

@@ -136,9 +136,7 @@ void Administrator::execute(Node& node, const Args& args, const std::function<vo
     return;
   }
   world_.oracle.on_command(node, args);
-  if (args[0] == "downgrade") {
-    node.level = controller::level_of(controller::Feature::fencing);
-  } else if (args == Args{"restart", "--all"}) {
+  if (args == Args{"restart", "--all"}) {
     for (Node& each : world_.nodes) {
       each.restart_daemon();
     }
@@ -252,12 +250,6 @@ void Administrator::upgrade(Node& node) {
   if (has_watchdog(world_.scenario) && !world_.remotes.empty()) {
     next_upgrade_ = world_.loop.now() + kUpgradePause;
   }
-  // The manual requires synchronized clocks for this upgrade.
-  if (!controller::supports(node.level, controller::Feature::heartbeats)) {
-    for (Node& each : world_.nodes) {
-      each.clock_skew = Duration{0};
-    }
-  }
   execute(node, {"upgrade"}, {});
 }
 
@@ -319,7 +311,7 @@ bool Administrator::repair() {
   } else if (all_joined && !undo_.empty()) {
     insist(Args(*undo_.begin()));
   }
-  // 0.1.0 shuts down for its upgrade, and remains a member while a stop is blocked.
+  // The old daemon waits for its running actions.
   const bool is_upgrading = std::ranges::any_of(world_.nodes, [](const Node& node) {
     return node.daemon && node.daemon->level() != node.level;
   });

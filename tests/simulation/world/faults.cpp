@@ -81,7 +81,7 @@ void damage_store(World& world, Node& node, const Step& step) {
     return !world.corosync.is_listed(each.id) || each.stored_cib() == node.stored_cib();
   };
   lose_power(world, node, step);
-  if (!predates_0_3(world.scenario) && std::ranges::all_of(world.nodes, is_copy)) {
+  if (std::ranges::all_of(world.nodes, is_copy)) {
     node.damage_store();
   }
 }

@@ -199,7 +199,7 @@ void Node::boot() {
   // After a reboot, the same programs often receive the same process IDs.
   last_pid_ =
       world_.random.percent(50) ? 500 : static_cast<int>(world_.random.between(501, 30'000));
-  wanted_ = stops_beside_0_2 = false;
+  wanted_ = false;
   std::erase_if(faults_, [](const auto& entry) {
     const Fault fault = entry.first.first;
     return fault == Fault::daemon_hang || fault == Fault::corosync_hang;
@@ -245,12 +245,7 @@ void Node::start_units() {
 }
 
 void Node::stop_daemon() {
-  const auto is_old = [](const Node& node) {
-    return !controller::supports(node.daemon ? node.daemon->level() : node.level,
-                                 controller::Feature::protected_history);
-  };
   wanted_ = false;
-  stops_beside_0_2 = stops_beside_0_2 || (daemon && std::ranges::any_of(world_.nodes, is_old));
   terminate_daemon();
 }
 
@@ -268,20 +263,14 @@ void Node::terminate_daemon() {
   }
 }
 
-/// The first release stops its resources for a restart.
 std::string Node::jobs() const {
-  const bool restarts = is_restarting_ && wanted_ && daemon && daemon->level() > 0;
+  const bool restarts = is_restarting_ && wanted_ && daemon;
   return formatted("1 {}.service {} running\n", is_remote() ? "mainstay-remoted" : "mainstayd",
                    restarts ? "restart" : "stop");
 }
 
 void Node::end_daemon() {
   world_.links.close_all(*this, true);
-  // Releases before 0.3.0 write no restart record.
-  if (!controller::supports(daemon->level(), controller::Feature::seamless_restart)) {
-    has_promotion_score = false;
-    disk.remove(formatted("{}/{}", kRunDirectory, node::ClusterRole::kService.restart_file));
-  }
   daemon.reset();
   std::erase_if(faults_, [](const auto& entry) { return entry.first.first == Fault::daemon_hang; });
 }
@@ -300,7 +289,6 @@ void Node::crash_daemon() {
 void Node::daemon_exited() {
   world_.trace("{}: mainstayd exits", name);
   wanted_ = wanted_ && is_restarting_;
-  stops_beside_0_2 = stops_beside_0_2 && wanted_;
   end_daemon();
   world_.loop.after(world_.random.milliseconds(20, 300), [this] { start_units(); });
 }

@@ -145,8 +145,6 @@ class Node {
       false;              ///< A stop, or a monitor with on-fail=fence, failed since the boot.
   NodeSet know_watchdog;  ///< These nodes have had the time to learn of its watchdog.
   bool has_promotion_score = false;  ///< An agent has set it since the node last left the cluster.
-  /// A shutdown began while a node had 0.2.0 or 0.1.0, and no daemon has exited cleanly since.
-  bool stops_beside_0_2 = false;
   TimePoint disturbed_until;
   Duration clock_skew{0};
   int level;  ///< The protocol level of the installed release.

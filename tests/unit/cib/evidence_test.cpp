@@ -37,14 +37,12 @@ TEST(Evidence, AStartCountsWhateverAMonitorOfTheRoleStoppedReports) {
        {.task = "monitor", .interval_ms = 1000, .call = 9, .rc = 7, .expected_rc = 7}}));
 }
 
-TEST(Evidence, AMarkLastsUntilItIsForgotten) {
+TEST(Evidence, AMarkCountsOnlyOnANodeWithAState) {
   Document cib = test::Cib{.nodes = test::nodes(2), .status = {test::node_state(1)}}.document();
   mark_unprobed(cib, {{.node = "node1", .resource = "A"}, {.node = "node2", .resource = "A"}},
                 model::Erasure::join);
   EXPECT_TRUE(may_run_resources(cib, "node1"));
   EXPECT_EQ(active_resources(cib, "").size(), 1U);
-  forget_marks(cib);
-  EXPECT_FALSE(may_run_resources(cib, "node1"));
 }
 
 /// The mark of A after a refresh.

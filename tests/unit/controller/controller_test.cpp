@@ -192,7 +192,7 @@ TEST_F(SoleMember, AStartFollowsTheCancellationOfAReplacedTransition) {
   EXPECT_THAT(begun_, ElementsAre("start"));
 }
 
-/// Members that run 0.1.0 may have missed the arrival of this node, and ignore a lower ballot.
+/// The members may have missed the arrival of this node, and ignore a lower ballot.
 TEST(Joining, RaisesTheBallotFarIfNoMemberAnswers) {
   Controller node({1, "node1"}, cib::Document(), "node1#1");
   // The node receives only its own messages.

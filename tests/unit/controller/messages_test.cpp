@@ -98,33 +98,6 @@ TEST(Messages, OffersEditsFactsAndReportsComeBack) {
   EXPECT_EQ(round_trip(report), report);
 }
 
-TEST(Messages, TheFirstReleaseIsSpokenToInItsOwnForm) {
-  Offer offer{.ballot = 3,
-              .view = 4,
-              .name = "node1",
-              .session = "x",
-              .seniority = {2, 1},
-              .quorate = true,
-              .version = {1, 2, 3},
-              .state_digest = 9};
-  const auto form = [](const Offer& message) {
-    return nlohmann::json::from_cbor(encode({.session = "s", .sent = {}, .message = message}))
-        .dump();
-  };
-  EXPECT_EQ(form(offer),
-            R"({"b":{"ballot":3,"digest":9,"name":"node1","quorate":true,"session":"x",)"
-            R"("standing":[2,1],"version":[1,2,3],"view":4},"s":"s","t":"offer","v":5,"w":0})");
-  offer.level = 1;  // one more name, which it passes over
-  EXPECT_NE(form(offer).find(R"("level":1)"), std::string::npos);
-  // Digests are compared among members of both releases.
-  const nlohmann::json replica = nlohmann::json::from_cbor(Replica(cib::Document()).encode());
-  std::string names;
-  for (const auto& [name, value] : replica.items()) {
-    names += name + " ";
-  }
-  EXPECT_EQ(names, "cib facts in_flight known members past position private report standing ");
-}
-
 TEST(Messages, LargeByteStringsKeepTheirPlaces) {
   const auto bytes = [](std::size_t size, std::uint8_t value) {
     return Json::binary(std::vector<std::uint8_t>(size, value));
@@ -193,15 +166,12 @@ TEST(PackedMessages, KeepEveryFieldAndTheirOrder) {
   }
 }
 
-TEST(PackedMessages, IncludeOtherFrequentMessagesOnlyIfAllMembersReadThem) {
+TEST(PackedMessages, IncludeOtherFrequentMessages) {
   const Envelope report{"s/1", WallTime{}, PlanReport{9, true, {}, {}, {{"#", "ping"}}}};
   const Envelope run = packable_messages().front();
-  const int earlier = level_of(Feature::merged_messages) - 1;
-  EXPECT_FALSE(pack(report, earlier));
   EXPECT_FALSE(pack({"s/1", WallTime{}, Leaving{}}));
   EXPECT_EQ(pack(report).value().front(), '\3');
   const std::string batch = pack(report).value() + pack(run).value() + pack(report).value();
-  EXPECT_FALSE(decode_all(batch, earlier));
   EXPECT_FALSE(decode_all(batch.substr(0, batch.size() - 1)));
   const auto received = decode_all(batch);
   ASSERT_TRUE(received);

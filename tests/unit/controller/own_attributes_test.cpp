@@ -35,9 +35,9 @@ TEST(OwnAttributes, TellsAtOnceAndOnce) {
   EXPECT_EQ(own.next(), std::nullopt);
 }
 
-TEST(OwnAttributes, WaitsUntilADampenedValueIsStill) {
+TEST(OwnAttributes, WaitsUntilADampenedPrivateValueIsStill) {
   OwnAttributes own;
-  own.set({"ping", "0", Duration{5000}}, at(0));
+  own.set({"ping", "0", Duration{5000}, true}, at(0));
   EXPECT_EQ(own.next(), at(5000));
   own.set({"ping", "1", Duration{5000}}, at(4000));
   own.set({"ping", "1", Duration{5000}}, at(6000));

@@ -125,7 +125,7 @@ class Planning : public ::testing::Test {
     for (Transition& transition : transitions_) {
       for (const auto& [action, key] : transition.take_ready(budget)) {
         begun.push_back(describe(*action));
-        actions.actions.push_back(as_dispatched(*action, key, kLevel));
+        actions.actions.push_back(as_dispatched(*action, key));
       }
     }
     replica_.apply(actions, {});

@@ -50,12 +50,6 @@ TEST(Replica, ForgetsTheOldestKey) {
   EXPECT_TRUE(replica.configurations().has_done("1"));
 }
 
-TEST(Replica, KnowsNoKeysBesideAnEarlierRelease) {
-  Replica replica = at_level(0);
-  ASSERT_TRUE(replica.apply(creation("A", "key"), {}));
-  EXPECT_FALSE(replica.apply(creation("A", "key"), {}));  // as that one does
-}
-
 DispatchedAction action_of_node1(const std::string& task) {
   DispatchedAction action;
   action.key = "1:1:0:dc";
@@ -65,17 +59,6 @@ DispatchedAction action_of_node1(const std::string& task) {
   action.agent = {"ocf", "p", "T"};
   action.own_parameters.emplace();
   return action;
-}
-
-TEST(Replica, KeepsTheFullHistoryOnlyWhileEveryMemberCan) {
-  const DispatchedAction start = action_of_node1("start");
-  EXPECT_TRUE(record_of(start, kLevel).complete);
-  EXPECT_FALSE(record_of(start, 0).complete);
-  Replica replica = at_level(kLevel);
-  replica.apply(RunActions{{start}}, {});
-  EXPECT_TRUE(replica.in_flight().at(start.key).own_parameters);
-  replica.admit({{2, {"node2", "session"}}}, {1, 2}, 0, {});
-  EXPECT_FALSE(replica.in_flight().at(start.key).own_parameters);
 }
 
 TEST(Replica, AReportedResultKeepsItsAgentButNotItsTask) {

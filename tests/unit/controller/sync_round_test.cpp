@@ -16,6 +16,7 @@ Offer offer(std::uint64_t digest, std::uint64_t epoch, Ids seniority = {}, bool 
   made.quorate = quorate;
   made.version = {0, epoch, 0};
   made.state_digest = digest;
+  made.level = kLevel;
   return made;
 }
 
@@ -45,7 +46,6 @@ TEST(SyncRound, RebootedSurvivorsSuspectANodeThatRanResourcesWithoutThem) {
                                 bool was_lost = true) {
     Offer survivor = offer(1, 5);
     Offer other = offer(2, 5, {2});
-    survivor.level = other.level = kLevel;
     survivor.name = "survivor";
     survivor.accepted.ring = 20;
     other.accepted.ring = ring;
@@ -67,7 +67,6 @@ TEST(SyncRound, ARemoteNodeIsIdleOnlyIfAllHostsOfTheRingAgree) {
   const auto idle_with = [](std::uint32_t hosts) {
     SyncRound round(1, {1, 2});
     Offer each = offer(1, 5);
-    each.level = kLevel;
     each.idle_remotes = {hosts, {{"far1", ""}, {"far2", ""}}};
     round.add(1, each);
     each.idle_remotes.nodes.erase("far2");
@@ -93,21 +92,19 @@ TEST(SyncRound, QuorumBeatsANewerConfiguration) {
 
 /// A part without quorum has changed its configuration more often than the cluster did.
 TEST(SyncRound, WhatAQuorumAcceptedIsNotOvertakenByChangesWithoutOne) {
-  const auto winner = [](int level, std::uint64_t admin_epoch) {
+  const auto winner = [](std::uint64_t admin_epoch) {
     Offer accepted = offer(1, 7);
     accepted.accepted = {4, {0, 7, 0}};
     Offer overtaking = offer(2, 9, {2});
     overtaking.accepted = {4, {0, 6, 0}};
     overtaking.version.admin_epoch = admin_epoch;
-    accepted.level = overtaking.level = level;
     SyncRound round(1, {1, 2});
     round.add(1, accepted);
     round.add(2, overtaking);
     return round.decide().winners;
   };
-  EXPECT_EQ(winner(2, 0), Ids{1});
-  EXPECT_EQ(winner(2, 1), Ids{2}) << "somebody wants it to be newer than all others";
-  EXPECT_EQ(winner(1, 0), Ids{2}) << "as members of earlier releases decide";
+  EXPECT_EQ(winner(0), Ids{1});
+  EXPECT_EQ(winner(1), Ids{2}) << "somebody wants it to be newer than all others";
 }
 
 /// Both parts made a change of one version: the later ring's majority knew nothing of the other's.
@@ -116,7 +113,6 @@ TEST(SyncRound, OfTwoAcceptedConfigurationsTheOneOfTheLaterRingCounts) {
   later.accepted = {48, {0, 7, 0}};
   Offer earlier = offer(2, 8, {2});
   earlier.accepted = {44, {0, 7, 0}};
-  later.level = earlier.level = 2;
   SyncRound round(1, {1, 2});
   round.add(1, later);
   round.add(2, earlier);
@@ -134,31 +130,15 @@ TEST(SyncRound, AMemberThatCameBackUnnoticedStartsAnew) {
   EXPECT_FALSE(result.joiners.contains(1));
 }
 
-TEST(SyncRound, JoinersOfOneNameGetNamesOfTheirOwnWhereAllKnowIt) {
-  for (const int level : {0, 1}) {
-    SyncRound round(1, {1, 2, 3});
-    for (const std::uint32_t id : {1U, 2U, 3U}) {
-      Offer made = offer(7, 7, {2});
-      made.level = level;
-      round.add(id, made);
-    }
-    const SyncResult result = round.decide();
-    ASSERT_EQ(result.joiners.size(), 2U);
-    EXPECT_EQ(result.joiners.at(1).name, level == 0 ? "n" : "n-1");
-    EXPECT_EQ(result.joiners.at(3).name, level == 0 ? "n" : "n-3");
+TEST(SyncRound, JoinersOfOneNameGetNamesOfTheirOwn) {
+  SyncRound round(1, {1, 2, 3});
+  for (const std::uint32_t id : {1U, 2U, 3U}) {
+    round.add(id, offer(7, 7, {2}));
   }
-}
-
-TEST(SyncRound, EverybodySpeaksTheLowestLevel) {
-  SyncRound round(1, {1, 2});
-  Offer newer = offer(1, 7);
-  newer.level = 2;
-  round.add(1, newer);
-  newer.level = 1;
-  round.add(2, newer);
-  EXPECT_EQ(round.decide().level, 1);
-  round.add(2, offer(1, 7));
-  EXPECT_EQ(round.decide().level, 0);
+  const SyncResult result = round.decide();
+  ASSERT_EQ(result.joiners.size(), 2U);
+  EXPECT_EQ(result.joiners.at(1).name, "n-1");
+  EXPECT_EQ(result.joiners.at(3).name, "n-3");
 }
 
 TEST(SyncRound, NobodyNeedsASnapshotAmongEquals) {

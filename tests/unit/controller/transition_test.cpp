@@ -240,7 +240,7 @@ TEST(Transition, AFenceIsSaidToBlockWhatWaitsForIt) {
   fence.node = "node2";
   fence.reason = {model::Reason::Kind::node_left};
   Transition transition = transition_of({fence, graph_action(2, "start", "VIP", {1})},
-                                        {.fencings = {.possible = false}});
+                                        {.fencings = {.failed = {{"node2", "no device"}}}});
   EXPECT_THAT(take(transition), IsEmpty());
   EXPECT_TRUE(transition.ended());
   ASSERT_EQ(transition.plan().blocked.size(), 1U);

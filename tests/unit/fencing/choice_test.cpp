@@ -87,8 +87,7 @@ TEST(FencingChoice, ADeviceOfALevelIsTriedFromAnotherNodeIfOneLacksItsAgent) {
 TEST(FencingChoice, AnOperatorsOnForAnOfflineNodeUsesEachFabricDevice) {
   FencingConfig config{
       .devices = {device("a", {"node1"}), device("b", {"node1"}), device("c", {"node1"})},
-      .by_operator = true,
-      .runs_automatic_on = true};
+      .by_operator = true};
   config.devices[1].unfences = true;
   Fencing fencing{.id = "1", .target = "node2", .action = "on"};
   Next end;
@@ -99,8 +98,7 @@ TEST(FencingChoice, AnOperatorsOnForAnOfflineNodeUsesEachFabricDevice) {
 
 TEST(FencingChoice, ARebootSucceedsWhenTheTargetIsOffAndEachNodeTriesToSwitchItOn) {
   const FencingConfig config{.devices = {device("a", {"node3", "node1"}), device("b", {"node1"})},
-                             .levels = {{1, {"a", "b"}}},
-                             .defers_power_on = true};
+                             .levels = {{1, {"a", "b"}}}};
   Fencing fencing = reboot();
   Next end;
   EXPECT_THAT(life(fencing, config, good, end), ElementsAre("off a@node3", "off b@node1"));
@@ -117,7 +115,7 @@ TEST(FencingChoice, ARebootSucceedsWhenTheTargetIsOffAndEachNodeTriesToSwitchItO
 }
 
 TEST(FencingChoice, ALaterOffCancelsThePowerOn) {
-  const FencingConfig config{.devices = {device("a", {"node1"})}, .defers_power_on = true};
+  const FencingConfig config{.devices = {device("a", {"node1"})}};
   Fencing fencing = reboot();
   Next end;
   life(fencing, config, good, end);
@@ -318,9 +316,7 @@ TEST(FencingChoice, AnOperatorsOnForAMemberUnfencesItIfItHasAFabricDevice) {
   const auto tried = [](std::vector<Device> devices) {
     Fencing fencing{.id = "1", .target = "node2", .session = "7", .action = "on"};
     Next end;
-    return life(fencing,
-                {.devices = std::move(devices), .by_operator = true, .runs_automatic_on = true},
-                good, end);
+    return life(fencing, {.devices = std::move(devices), .by_operator = true}, good, end);
   };
   const Device ipmi = device("ipmi", {"node1"});
   EXPECT_THAT(tried({ipmi, foreign, disks}), ElementsAre("on disks@node2"));

@@ -164,7 +164,9 @@ records::Standing full_standing() {
 
 std::vector<Message> cluster_messages() {
   const cib::Origin origin{"client", "user", "node"};
-  return {Offer{},
+  Offer plain;
+  plain.level = 5;
+  return {plain,
           Offer{1,
                 2,
                 "node1",
@@ -212,7 +214,7 @@ std::vector<Message> cluster_messages() {
           PlanReport{1, true, {}, {"waiting"}, {{"input"}}},
           GiveUp{1},
           GiveUp{1, true},
-          Stored{},
+          Stored{.version = {}, .ring = 0},
           Stored{{1, 2, 3}, 4, "error"},
           EndRound{1},
           Barrier{},
@@ -401,10 +403,13 @@ Replica busy_replica(int level) {
 TEST(Formats, Snapshots) {
   Recording recording(Recording::Syntax::cbor,
                       round_trip(Replica::decode, std::mem_fn(&Replica::encode)));
-  for (int level = 0; level <= 4; ++level) {
-    recording.add(busy_replica(level).encode());
-  }
+  recording.add(busy_replica(kOldestLevel).encode());
   recording.compare_with("snapshots");
+}
+
+/// The members of a new cluster compare this digest.
+TEST(Formats, TheDigestOfAStartingNode) {
+  EXPECT_EQ(Replica(test::Cib{.epoch = 1, .nodes = test::nodes(2)}.document()).digest(), 0U);
 }
 
 TEST(Formats, ASnapshotWithAnUnknownStateOfARemoteNodeIsRefused) {
@@ -441,7 +446,7 @@ TEST(Formats, Requests) {
   const cib::Origin origin{"client", "user", "node"};
   for (const ipc::Request& request : complete<ipc::Request>(
            {ipc::QueryStatus{},
-            ipc::QueryStatus{ipc::QueryStatus::Scope::node_attributes, "node1", false},
+            ipc::QueryStatus{ipc::QueryStatus::Scope::node_attributes, "node1"},
             ipc::QueryTimes{},
             ipc::QueryCounters{},
             ipc::QueryDone{},

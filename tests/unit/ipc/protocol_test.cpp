@@ -32,10 +32,7 @@ TEST(Protocol, KeepsEveryFieldOfAChange) {
   EXPECT_EQ(got->origin.node, "node1");
 }
 
-TEST(Protocol, SendsARawCibOnlyToClientsThatAcceptIt) {
-  const auto old = std::get<QueryStatus>(*decode_request(R"({"request":"status"})"));
-  EXPECT_FALSE(old.accepts_raw_cib);
-  EXPECT_EQ(old.scope, QueryStatus::Scope::everything);
+TEST(Protocol, SendsACibRawOrQuoted) {
   for (const bool is_raw : {false, true}) {
     const Reply reply{.detail = "\n<", .cib = "<cib a=\"b\">\n</cib>", .is_cib_raw = is_raw};
     EXPECT_EQ(encode(reply).ends_with(reply.cib), is_raw);
