@@ -17,6 +17,7 @@
 #include "core/cib/accepted.h"
 #include "core/cib/digest.h"
 #include "core/cib/query.h"
+#include "core/cib/stored_level.h"
 #include "core/cib_store/files.h"
 #include "core/cib_store/record_files.h"
 
@@ -136,7 +137,11 @@ Result<Loaded> load_generation(Files& files, const std::string& path) {
   if (!document) {
     return document.error();
   }
-  return Loaded{std::move(*document), cib::accepted_in(*text), {}, cib::lineage_in(*text)};
+  return Loaded{std::move(*document),
+                cib::accepted_in(*text),
+                {},
+                cib::lineage_in(*text),
+                cib::level_in(*text)};
 }
 
 std::string with_digest(std::string_view text) {

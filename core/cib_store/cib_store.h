@@ -41,6 +41,7 @@ struct Loaded {
   std::vector<std::string>
       notices;  ///< for the administrator: damaged files, or the use of an older one
   cib::Lineage lineage = {};
+  int level = 0;  ///< see cib::level_in()
 };
 
 /// Whether the configuration was last used by a cluster of several nodes. A standalone node notes

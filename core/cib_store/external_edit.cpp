@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/cib/stored_level.h"
 #include "core/cib_store/cib_store.h"
 #include "core/cib_store/files.h"
 
@@ -43,8 +44,8 @@ Result<cib::Document> edit_in(Files& files, const std::string& directory, const 
 }
 
 std::string stored_text(const Loaded& loaded) {
-  return with_digest(cib::with_accepted(
-      cib::with_lineage(loaded.document.configuration_text(), loaded.lineage), loaded.accepted));
+  const std::string text = cib::with_level(loaded.document.configuration_text(), loaded.level);
+  return with_digest(cib::with_accepted(cib::with_lineage(text, loaded.lineage), loaded.accepted));
 }
 
 Status store_copy(Files& files, const std::string& directory, const std::string& stored) {
@@ -78,7 +79,7 @@ Status adopt(Files& files, const std::string& directory, cib::Document edit,
       !kept) {
     return kept;
   }
-  return replace_newest(files, directory, {std::move(edit), last->accepted, {}});
+  return replace_newest(files, directory, {std::move(edit), last->accepted, {}, {}, last->level});
 }
 
 }  // namespace

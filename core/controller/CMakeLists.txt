@@ -18,7 +18,7 @@ mainstay_library(controller
     fencing/fencing_coordinator.cpp fencing/latecomers.cpp
     remote/remote_deadlines.cpp remote/remote_policy.cpp remote/remote_sessions.cpp remote/remote_supervisor.cpp
     dc/action_deadlines.cpp dc/announcements.cpp dc/background_plan.cpp dc/dampening_timers.cpp dc/decision_log.cpp
-    dc/designated_controller.cpp dc/expected_losses.cpp dc/outages.cpp dc/plan_input.cpp dc/setback_review.cpp dc/start_retries.cpp
+    dc/designated_controller.cpp dc/expected_losses.cpp dc/missing_daemons.cpp dc/outages.cpp dc/plan_input.cpp dc/setback_review.cpp dc/start_retries.cpp
     departure/departure.cpp departure/watchdog_notice.cpp
     join/join.cpp
     handlers/action_handler.cpp handlers/attribute_handler.cpp handlers/change_handler.cpp handlers/fencing_handler.cpp

@@ -2,6 +2,7 @@
 // Events in, effects out: what each event means first, then settle() does what follows from it.
 #include "core/controller/controller.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/variants.h"
@@ -41,10 +42,12 @@ bool depends_on_all_messages(const Event& event) {
 
 Controller::Controller(model::Node self, cib::Document stored, const std::string& instance_id,
                        Scheduler schedule, int level, const cib::Accepted& accepted,
-                       cib::Lineage lineage)
-    : state_(std::make_unique<State>(
-          std::move(self), Replica(std::move(stored), accepted, std::move(lineage)), instance_id,
-          schedule ? std::move(schedule) : real_scheduler(), level)) {}
+                       cib::Lineage lineage, int stored_level)
+    : state_(std::make_unique<State>(std::move(self),
+                                     Replica(std::move(stored), accepted, std::move(lineage),
+                                             std::max(kOldestLevel, std::min(stored_level, level))),
+                                     instance_id, schedule ? std::move(schedule) : real_scheduler(),
+                                     level)) {}
 Controller::Controller(Controller&&) noexcept = default;
 Controller& Controller::operator=(Controller&&) noexcept = default;
 Controller::~Controller() = default;

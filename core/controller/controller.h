@@ -26,7 +26,7 @@ namespace mainstay::controller {
 
 /// What `status` shows beside the CIB, and the daemon goes by.
 struct ClusterInfo : model::ClusterStatus {
-  int level = 0;                     ///< what every member understands (see kLevel)
+  int level = 0;                     ///< the cluster's protocol level
   bool may_restart = false;          ///< what runs here is left alone until a new mainstayd is back
   bool defers_messages = false;      ///< messages have arrived that are not in cib() yet
   std::vector<std::string> notices;  ///< full sentences: who leaves, what is not on disk
@@ -49,10 +49,10 @@ class Controller {
  public:
   /// `stored` is the CIB found on disk, or a new one. `instance_id` is unique to this process.
   /// Without `schedule`, the real scheduler plans. A lower `level` is that of an earlier release.
-  /// `accepted` and `lineage` were found with `stored`.
+  /// `accepted`, `lineage` and `stored_level` were found with `stored`.
   Controller(model::Node self, cib::Document stored, const std::string& instance_id,
              Scheduler schedule = {}, int level = kLevel, const cib::Accepted& accepted = {},
-             cib::Lineage lineage = {});
+             cib::Lineage lineage = {}, int stored_level = 0);
   Controller(Controller&&) noexcept;
   Controller& operator=(Controller&&) noexcept;
   ~Controller();

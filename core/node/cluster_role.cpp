@@ -166,7 +166,8 @@ void ClusterRole::create_controller(const model::Node& self) {
   const std::string instance = formatted("{}-{}-{}", self.name, parts_.process_id,
                                          system_.loop.now().wall.time_since_epoch().count());
   controller_.emplace(self, std::move(stored_.loaded.document), instance, tuning_.scheduler,
-                      tuning_.level, stored_.loaded.accepted, std::move(stored_.loaded.lineage));
+                      tuning_.level, stored_.loaded.accepted, std::move(stored_.loaded.lineage),
+                      stored_.loaded.level);
   if (!tuning_.scheduler) {
     controller_->explain_with(history::withdrawal_reasons);
   }

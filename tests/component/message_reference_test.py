@@ -71,6 +71,7 @@ WARNING_SOURCES = {
     "controller/quorum/contact.cpp": ("stale_notice",),
     "controller/remote/remote_policy.cpp": ("notice_about",),
     "controller/dc/designated_controller.cpp": ("report",),
+    "controller/dc/missing_daemons.cpp": ("missing_daemons",),
     "controller/storage/durability.cpp": ("failures",),
     "controller/fencing/fencing_coordinator.cpp": ("retries_in_progress",),
     "controller/fencing/latecomers.cpp": ("awaited",),

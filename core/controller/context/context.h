@@ -77,6 +77,7 @@ class Context {
 
   const Replica& replica() const { return replica_; }
   const cib::Document& cib() const { return replica_.document(); }
+  bool supports(Feature feature) const { return replica_.supports(feature); }
   const ClusterNodes& nodes() const { return replica_.nodes(); }
   const Attributes& attributes() const { return replica_.attributes(); }
   const FencingRecords& fencings() const { return replica_.fencings(); }

@@ -2,6 +2,9 @@
 // This node's place in its cluster: its name, its view, its phase and its session.
 #pragma once
 
+#include <algorithm>
+#include <cstdint>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -33,6 +36,8 @@ class Place {
   bool was_in_cluster() const { return was_in_cluster_; }
   /// It was stalled, and has not received all that was ordered meanwhile.
   bool is_behind() const { return is_behind_; }
+  /// The members of the view that the last round has not admitted because of their release.
+  const std::set<std::uint32_t>& too_old() const { return too_old_; }
   /// Takes part in the cluster's decisions, be it a cluster of one.
   bool synced() const {
     const auto* cluster = in<InCluster>();
@@ -46,7 +51,16 @@ class Place {
     was_in_cluster_ = was_in_cluster_ || in<InCluster>() != nullptr;
   }
   /// Returns the previous view.
-  model::View change_view(model::View view) { return std::exchange(view_, std::move(view)); }
+  model::View change_view(model::View view) {
+    for (const model::Member& member : view_.members) {
+      if (std::ranges::none_of(view.members,
+                               [&](auto& each) { return each.same_process(member); })) {
+        too_old_.erase(member.id);
+      }
+    }
+    return std::exchange(view_, std::move(view));
+  }
+  void set_too_old(std::set<std::uint32_t> members) { too_old_ = std::move(members); }
   void begin_session(const Member& self) {
     self_.name = self.name;
     session_ = self.session;
@@ -58,6 +72,7 @@ class Place {
   model::View view_;
   Phase phase_;
   std::string session_;
+  std::set<std::uint32_t> too_old_;
   bool was_in_cluster_ = false;
   bool is_behind_ = false;
 };

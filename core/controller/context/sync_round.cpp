@@ -17,12 +17,55 @@ struct Component {
   cib::Accepted accepted = {};   ///< the newest that any of them has
 };
 
+using Offers = std::map<std::uint32_t, Offer>;
+using Components = std::map<std::uint64_t, Component>;  ///< by digest
+
+int lowest_level(const Offers& offers) {
+  return std::ranges::min_element(offers, {}, [](const auto& each) { return each.second.level; })
+      ->second.level;
+}
+
+/// All members must compute the same winner, so the oldest release determines how this counts.
+cib::Accepted ranked_note(const Offer& offer, int level) {
+  if (level == 0) {  // 0.1.0 has no such note.
+    return {};
+  }
+  const bool outranks = offer.cluster_level > std::max(level, kOldestLevel);
+  return {offer.accepted.ring | (outranks ? kOutranksPrevious : 0), offer.accepted.version};
+}
+
+Components components_of(const Offers& offers) {
+  const int level = lowest_level(offers);
+  Components components;
+  for (const auto& [id, offer] : offers) {
+    Component& component = components[offer.state_digest];
+    component.members.push_back(id);
+    component.offer = component.offer == nullptr ? &offer : component.offer;
+    component.accepted = std::max(component.accepted, ranked_note(offer, level));
+  }
+  return components;
+}
+
+Activity activity_of(const Offer& offer) {
+  constexpr int kFirstLevelWithStarted = 4;
+  if (offer.level >= kFirstLevelWithStarted) {
+    return offer.started.empty() ? Activity::none : Activity::some;
+  }
+  return offer.seniority.empty() ? Activity::unknown : Activity::some;
+}
+
 auto rank(const Component& component) {
   const Offer& offer = *component.offer;
   return std::make_tuple(offer.quorate, offer.version.admin_epoch, component.accepted,
                          offer.version.epoch, !offer.seniority.empty(), component.members.size(),
                          offer.version.num_updates,
                          -static_cast<std::int64_t>(component.members.front()));
+}
+
+const Component& winner_of(const Components& components) {
+  return std::ranges::max_element(components, {},
+                                  [](const auto& each) { return rank(each.second); })
+      ->second;
 }
 
 auto configuration_rank(const Component& component) {
@@ -32,7 +75,7 @@ auto configuration_rank(const Component& component) {
 }
 
 /// A descendant has every change of its ancestor, so it takes that one's place.
-void choose_configuration(SyncResult& result, const std::map<std::uint64_t, Component>& components,
+void choose_configuration(SyncResult& result, const Components& components,
                           const Component& winner) {
   const Component* chosen = nullptr;
   for (std::size_t step = 0; step < components.size(); ++step) {
@@ -96,10 +139,10 @@ void resume_if_possible(SyncResult& result, const std::map<std::uint32_t, Offer>
 /// The cluster forgets whom it has fenced when all survivors reboot, but their disks still show
 /// that they were confirmed in a later ring. A joiner that has missed that ring without leaving
 /// cleanly was to be fenced.
-bool has_missed_ring(const Offer& joiner, const cib::Accepted& winner) {
+bool has_missed_ring(const Offer& joiner, const cib::Accepted& winner, int level) {
   const bool was_in_this_ring = joiner.restart && joiner.restart->ring != 0;
-  return joiner.has_been_member && !joiner.started.empty() && joiner.accepted.ring < winner.ring &&
-         !was_in_this_ring;
+  return joiner.has_been_member && !joiner.started.empty() &&
+         ranked_note(joiner, level).ring < winner.ring && !was_in_this_ring;
 }
 
 std::map<std::string, std::string> agreed_idle_remotes(
@@ -136,7 +179,7 @@ void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offe
     }
     result.started[id] = resources_on(offers.at(id), offers);
     if (!result.quorate && std::ranges::count(result.winners, id) == 0 &&
-        has_missed_ring(offers.at(id), result.accepted)) {
+        has_missed_ring(offers.at(id), result.accepted, lowest_level(offers))) {
       result.suspects.insert(joiner.name);
     }
   }
@@ -159,15 +202,33 @@ std::vector<std::uint32_t> SyncRound::silent() const {
   return missing;
 }
 
-int SyncRound::level() const {
-  const auto lowest = std::min_element(
-      offers_.begin(), offers_.end(),
-      [](const auto& a, const auto& b) { return a.second.level < b.second.level; });
-  return lowest == offers_.end() ? 0 : lowest->second.level;
+void SyncRound::pass_over_silent() {
+  has_passed_over_ = has_passed_over_ || !complete();
+  std::erase_if(members_, [this](std::uint32_t id) { return !offers_.contains(id); });
 }
 
-void SyncRound::pass_over_silent() {
-  std::erase_if(members_, [this](std::uint32_t id) { return !offers_.contains(id); });
+Exclusion SyncRound::exclude_too_old() {
+  const Components components = components_of(offers_);
+  const Offer& winner = *winner_of(components).offer;
+  Exclusion exclusion;
+  if (lowest_level(offers_) >= winner.cluster_level) {
+    return exclusion;
+  }
+  for (const auto& [id, offer] : offers_) {
+    exclusion.is_impossible = exclusion.is_impossible ||
+                              (offer.level < kLevel && offer.state_digest == winner.state_digest);
+  }
+  for (const auto& [id, offer] : offers_) {
+    if (offer.level < (exclusion.is_impossible ? winner.cluster_level : kLevel)) {
+      exclusion.members[id] = activity_of(offer);
+    }
+  }
+  if (!exclusion.is_impossible) {
+    std::erase_if(offers_,
+                  [&](const auto& each) { return exclusion.members.contains(each.first); });
+    pass_over_silent();
+  }
+  return exclusion;
 }
 
 bool SyncRound::has_rival(const std::vector<std::uint32_t>& seniority) const {
@@ -206,34 +267,29 @@ void SyncRound::add_joiners(SyncResult& result) const {
 }
 
 SyncResult SyncRound::decide() const {
-  std::map<std::uint64_t, Component> components;
+  const Components components = components_of(offers_);
+  const Component& winner = winner_of(components);
   SyncResult result;
   std::string all = std::to_string(ballot_);
-  result.level = level();
+  const bool may_rise = !has_passed_over_ && std::ranges::all_of(offers_, [](const auto& each) {
+    return each.second.has_all_nodes;
+  });
+  result.level = std::min(lowest_level(offers_), may_rise ? kLevel : winner.offer->cluster_level);
   for (const std::uint32_t id : members_) {
     const Offer& offer = offers_.at(id);
-    Component& component = components[offer.state_digest];
-    component.members.push_back(id);
-    if (component.offer == nullptr) {
-      component.offer = &offer;
-    }
     if (offer.store_lost) {
       result.without_store.insert(id);
     }
-    component.accepted = std::max(component.accepted, offer.accepted);
     all +=
         "/" + std::to_string(id) + ":" + offer.session + ":" + std::to_string(offer.state_digest);
   }
   result.round = fingerprint(all);
-  const auto winner = std::max_element(
-      components.begin(), components.end(),
-      [](const auto& a, const auto& b) { return rank(a.second) < rank(b.second); });
-  result.winners = winner->second.members;
-  result.quorate = winner->second.offer->quorate;
-  result.is_new_cluster = winner->second.offer->seniority.empty();
-  result.accepted = winner->second.accepted;
+  result.winners = winner.members;
+  result.quorate = winner.offer->quorate;
+  result.is_new_cluster = winner.offer->seniority.empty();
+  result.accepted = winner.accepted;
   const auto won = [&](std::uint32_t id) { return std::ranges::contains(result.winners, id); };
-  for (const std::uint32_t id : winner->second.offer->seniority) {
+  for (const std::uint32_t id : winner.offer->seniority) {
     if (won(id)) {
       result.seniority.push_back(id);
     }
@@ -243,7 +299,7 @@ SyncResult SyncRound::decide() const {
     result.fenced.clear();  // a confirmed winner has newer knowledge
   }
   add_evidence(result, offers_);
-  choose_configuration(result, components, winner->second);
+  choose_configuration(result, components, winner);
   if (components.size() > 1) {
     result.sender = *std::find_if(result.seniority.begin(), result.seniority.end(), won);
   }

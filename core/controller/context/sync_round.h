@@ -24,7 +24,7 @@ struct SyncResult {
   bool quorate = false;                     ///< the winners' cluster had quorum
   bool is_new_cluster = false;              ///< no member came from a running cluster
   cib::Accepted accepted;                   ///< see Replica
-  int level = 0;                            ///< the level that all members support
+  int level = 0;                            ///< the cluster's protocol level from here on
   std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners
   /// Nodes that a loser has fenced. A winner that is not confirmed may be one of them.
   std::set<std::string> fenced;
@@ -42,6 +42,13 @@ struct SyncResult {
   cib::Lineage chosen_lineage;  ///< of that member
 };
 
+struct Exclusion {
+  std::map<std::uint32_t, Activity> members;  ///< These must be upgraded.
+  /// A member with an older release is a winner, and will admit all others. The newer daemons must
+  /// then stay outside.
+  bool is_impossible = false;
+};
+
 class SyncRound {
  public:
   SyncRound(std::uint64_t ballot, std::vector<std::uint32_t> members)
@@ -53,10 +60,13 @@ class SyncRound {
   /// Members whose offer is missing.
   std::vector<std::uint32_t> silent() const;
   bool has_offer_of(std::uint32_t member) const { return offers_.contains(member); }
-  /// The lowest level of the offers so far.
-  int level() const;
+  const Offer& offer_of(std::uint32_t member) const { return offers_.at(member); }
   /// The round is about those who have offered.
   void pass_over_silent();
+  /// A member is too old if it lacks kOldestLevel or the level of the winners. Unless that is
+  /// impossible, the round continues without the older members. They lose it by their own
+  /// computation, and wait for a snapshot that never comes.
+  Exclusion exclude_too_old();
   /// Whether an offer came from another running cluster than that of `seniority`.
   bool has_rival(const std::vector<std::uint32_t>& seniority) const;
   /// Whether an offer came from a running cluster that still has this member.
@@ -69,6 +79,8 @@ class SyncRound {
   /// The configuration is that of the winners, with two exceptions. That of a cluster with a forced
   /// quorum yields only to a higher admin_epoch and to a quorum that was not forced. And no
   /// configuration wins against its own descendant.
+  ///
+  /// The level is that of the winners. It rises when all configured nodes offer a higher one.
   SyncResult decide() const;
 
  private:
@@ -77,6 +89,7 @@ class SyncRound {
   std::uint64_t ballot_;
   std::vector<std::uint32_t> members_;
   std::map<std::uint32_t, Offer> offers_;
+  bool has_passed_over_ = false;
 };
 
 }  // namespace mainstay::controller

@@ -15,6 +15,7 @@
 #include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
 #include "core/controller/dc/expected_losses.h"
+#include "core/controller/dc/missing_daemons.h"
 #include "core/controller/dc/plan_input.h"
 #include "core/controller/transition/dispatched.h"
 #include "core/model/node_activity.h"
@@ -749,24 +750,7 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
   for (std::string& sentence : fencer_.retries_in_progress()) {
     report.blocked.push_back(std::move(sentence));
   }
-  for (const auto& [id, member] : node_.nodes().lost()) {
-    report.blocked.push_back(
-        member.name +
-        " is a corosync member, but its mainstayd is not running. Its resources are unmanaged " +
-        (cib::is_in_maintenance(node_.cib(), member.name)
-             ? "until mainstayd returns or the node leaves maintenance mode"
-             : "until mainstayd returns, for at most " +
-                   std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
-                   " s (lost-daemon-timeout)"));
-  }
-  for (const std::string& host : silent_hosts) {
-    report.blocked.push_back(
-        host +
-        " is a corosync member, but its mainstayd has not joined. The node may have active "
-        "resources or a newer configuration. Until it joins, for at most " +
-        std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
-        " s (lost-daemon-timeout), active resources keep running and no others are started");
-  }
+  report.blocked.append_range(missing_daemons(node_, silent_hosts));
   report.idle = !own.outdated && !own.pauses && !own.only_probes && !own.pending &&
                 own.undelivered.empty() && node_.fencings().running().empty() && !has_work();
   if (report.idle) {
@@ -813,7 +797,8 @@ void DesignatedController::forget_ended_losses() {
                 [this](const auto& entry) { return !node_.nodes().lost().contains(entry.first); });
 }
 
-/// A lost daemon does not time out while its node is in maintenance mode.
+/// A lost daemon does not time out while its node is in maintenance mode, or while a daemon that
+/// is too old runs there.
 void DesignatedController::watch_lost() {
   forget_ended_losses();
   std::map<std::uint32_t, TimePoint>& since = log_.lost_since;
@@ -821,6 +806,10 @@ void DesignatedController::watch_lost() {
                 [this](std::uint32_t id) { return !node_.nodes().lost().contains(id); });
   std::optional<TimePoint> next;
   for (const auto& [id, member] : node_.nodes().lost()) {
+    if (node_.place().too_old().contains(id)) {
+      since.erase(id);
+      continue;
+    }
     const bool is_tolerated = cib::is_in_maintenance(node_.cib(), member.name);
     const TimePoint due = since.emplace(id, node_.now().steady).first->second +
                           (is_tolerated ? kAbsenceTimeout : lost_daemon_timeout(node_.cib()));

@@ -114,7 +114,12 @@ void Join::change_view(const model::View& view) {
               {"hosts", names(node_.view().hosts)},
               {"quorum", node_.view().quorate ? "yes" : "no"}});
   after_gap ? parts_.dc.replan() : parts_.dc.view_changed(before);
+  // The level changes only in a round, and the last missing node may have been removed.
+  const bool may_rise = cluster != nullptr && node_.replica().level() < level_ && has_all_nodes();
   if (same_members && !after_gap) {
+    if (may_rise && view.configured != before.configured) {
+      begin_round(ballot_ + 1);
+    }
     return;
   }
   parts_.transport.restart();
@@ -137,7 +142,7 @@ void Join::change_view(const model::View& view) {
   const bool somebody_new = std::any_of(
       node_.view().members.begin(), node_.view().members.end(),
       [this](const model::Member& member) { return !node_.nodes().members().contains(member.id); });
-  if (cluster == nullptr || cluster->admission || somebody_new || after_gap) {
+  if (cluster == nullptr || cluster->admission || somebody_new || after_gap || may_rise) {
     const bool is_restart_possible =
         std::ranges::any_of(before.members, [&](const model::Member& member) {
           return !std::ranges::contains(remaining, member.id) && lists_host(view.hosts, member.id);
@@ -217,10 +222,8 @@ void Join::leave_cluster(OutOfCluster next, const std::string& why) {
   parts_.place.enter(next);
   parts_.place.set_behind(false);
   parts_.contact.note_delivery();
-  parts_.storage.forget_all();
   parts_.place.change_view({});
-  parts_.transport.drop_queued();
-  parts_.replica.forget_cluster();
+  forget_cluster();
   parts_.departure.start_over();
   node_.emit(parts_.local.abandon());
   parts_.clients.refuse_all(why);
@@ -290,7 +293,9 @@ Offer Join::make_offer() const {
       .migrations = parts_.migrations.all(),
       .lineage = has_no_configuration(node_.replica()) ? cib::Lineage()
                                                        : node_.replica().configurations().lineage(),
-      .is_forced = parts_.authority.is_forced()};
+      .is_forced = parts_.authority.is_forced(),
+      .cluster_level = std::max(node_.replica().level(), kOldestLevel),
+      .has_all_nodes = supports(level_, Feature::rising_level) && has_all_nodes()};
 }
 
 /// The round under way, if any.
@@ -340,6 +345,11 @@ bool Join::all_hosts_are_there() const {
   return !node_.view().configured.empty() &&
          std::all_of(node_.view().configured.begin(), node_.view().configured.end(),
                      [&](const auto& node) { return std::ranges::contains(members, node.id); });
+}
+
+/// A corosync.conf without a nodelist configures no node.
+bool Join::has_all_nodes() const {
+  return node_.view().configured.empty() || all_hosts_are_there();
 }
 
 /// The state of the previous daemon shows that no other member is to be expected.
@@ -410,7 +420,14 @@ void Join::end_round(const EndRound& end) {
   }
 }
 
-void Join::conclude_round(std::vector<std::uint32_t> silent) {
+void Join::conclude_round(const std::vector<std::uint32_t>& silent) {
+  const Exclusion exclusion =
+      supports(level_, Feature::rising_level) ? round()->exclude_too_old() : Exclusion{};
+  note_too_old(exclusion);
+  if (exclusion.is_impossible) {
+    withdraw();
+    return;
+  }
   const SyncResult result = round()->decide();
   if (parts_.authority.awaits_configuration() &&
       std::ranges::contains(result.winners, node_.self().id)) {
@@ -424,10 +441,10 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
     parts_.storage.forget(id);
   }
   if (result.level < level_) {
-    node_.note(LogLevel::notice, "mixed_versions",
-               "some nodes run an older release; newer features stay disabled until all nodes are "
-               "upgraded",
-               {{"level", std::to_string(result.level)}});
+    node_.note(
+        LogLevel::notice, "mixed_versions",
+        "newer features stay disabled until all configured nodes have joined with this release",
+        {{"level", std::to_string(result.level)}});
   }
   const std::vector<std::uint32_t> unsynced_nodes =
       result.is_new_cluster ? silent : std::vector<std::uint32_t>{};
@@ -465,6 +482,9 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   }
   parts_.replica.learn_of_idle_remotes(result.idle_remotes);
   parts_.replica.miss(silent);
+  for (const auto& [id, activity] : exclusion.members) {
+    parts_.replica.exclude(id, activity);
+  }
   learn_of_fencings(parts_.replica, result, std::move(suspects));
   parts_.dc.take_owed({std::move(owed)});
   if (result.sender == node_.self().id) {
@@ -478,6 +498,52 @@ void Join::conclude_round(std::vector<std::uint32_t> silent) {
   const bool was_sole_survivor =
       node_.view().hosts.size() == 1 && result.accepted.ring == node_.view().ring_seq;
   enter_cluster(result.quorate || was_sole_survivor, unsynced_nodes, result.configuration_from);
+}
+
+void Join::note_too_old(const Exclusion& exclusion) {
+  std::set<std::uint32_t> ids;
+  for (const auto& [id, activity] : exclusion.members) {
+    ids.insert(id);
+    if (!node_.place().too_old().contains(id)) {
+      node_.note(LogLevel::error, "release_too_old",
+                 "a node runs a release of mainstay that is too old for this cluster",
+                 {{"node", node_.name_of(id)}});
+    }
+  }
+  parts_.place.set_too_old(std::move(ids));
+  is_withdrawn_ = exclusion.is_impossible;
+}
+
+/// The older members take this node for a member. It ignores their state and offers again after
+/// each timeout, so their probes here neither end nor fail. They then neither fence this node nor
+/// start its resources elsewhere. If it runs nothing, it leaves, so that they need not wait.
+void Join::withdraw() {
+  const Offer own = round()->offer_of(node_.self().id);
+  const bool is_winner = std::ranges::contains(round()->decide().winners, node_.self().id);
+  if (node_.is<InCluster>() && parts_.recorder.saved()) {
+    parts_.predecessor.take_over(*parts_.recorder.saved());
+  }
+  parts_.place.enter(Receiving{.round = 0, .was_apart = was_apart()});
+  parts_.clients.refuse_all(notices().front());
+  forget_cluster();
+  reset_joiner({.name = own.name, .session = own.session});
+  if (own.started.empty() && !is_winner) {
+    node_.send(Leaving{});
+  }
+  // The others may wait for this node as their DC, or for its snapshot.
+  node_.arm(Timer::sync_watch, is_winner ? kTimeoutAfterSilence : kSyncTimeout);
+}
+
+/// Whether this node comes from a part of the cluster that went on by itself.
+bool Join::was_apart() const {
+  const auto* joining = parts_.place.in<Joining>();
+  return joining == nullptr || joining->was_apart;
+}
+
+void Join::forget_cluster() {
+  parts_.transport.drop_queued();
+  parts_.storage.forget_all();
+  parts_.replica.forget_cluster();
 }
 
 /// A new history: what ran before is found by probes.
@@ -497,22 +563,19 @@ void Join::reset_joiner(const Member& self) {
 }
 
 void Join::lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes) {
-  const auto* joining = parts_.place.in<Joining>();
   const cib::Lineage& own = node_.replica().configurations().lineage();
   const bool is_chosen = result.configuration_from == node_.self().id;
   const bool keeps_configuration = is_chosen || (result.configuration_from != 0 &&
                                                  (own.back() == result.chosen_lineage.back() ||
                                                   cib::is_ancestor(own, result.chosen_lineage)));
   parts_.place.enter(Receiving{.round = result.round,
-                               .was_apart = joining == nullptr || joining->was_apart,
+                               .was_apart = was_apart(),
                                .knows_all = result.quorate,
                                .unsynced_nodes = unsynced_nodes,
                                .configuration_from = result.configuration_from,
                                .keeps_configuration = keeps_configuration});
   parts_.clients.lost("this node is adopting the state of another partition");
-  parts_.transport.drop_queued();
-  parts_.storage.forget_all();
-  parts_.replica.forget_cluster();
+  forget_cluster();
   reset_joiner(result.joiners.at(node_.self().id));
   if (is_chosen) {
     node_.send(AdoptConfiguration{node_.cib().configuration_text(), own, result.lineage});
@@ -644,8 +707,10 @@ void Join::sync_overdue() {
   if (parts_.departure.is_leaving() && !node_.synced()) {
     parts_.departure.begin_local_shutdown();
   } else if (node_.is<Receiving>()) {
-    node_.note(LogLevel::warning, "sync_timeout",
-               "timed out waiting for the cluster state; requesting it again");
+    if (!is_withdrawn_) {
+      node_.note(LogLevel::warning, "sync_timeout",
+                 "timed out waiting for the cluster state; requesting it again");
+    }
     begin_round(ballot_ + 1);
   } else if (round() != nullptr) {
     if (!is_closing && node_.is<Joining>() &&
@@ -717,11 +782,17 @@ void Join::check(Invariants& invariants) const {
 
 std::vector<std::string> Join::notices() const {
   std::vector<std::string> all;
-  for (const model::Node& member : node_.view().members) {
-    if (std::ranges::count(too_old_, member.id) > 0) {
-      all.push_back(node_.name_of(member.id) +
-                    " cannot join: its release does not support the remote nodes or bundles of "
-                    "this cluster. Upgrade it");
+  for (const std::uint32_t id : node_.place().too_old()) {
+    if (is_withdrawn_) {
+      all.push_back(formatted(
+          "this node cannot join, because {0} runs a release of mainstay before 0.5.0. Upgrade {0} "
+          "to 0.5.0, or stop the cluster there",
+          node_.name_of(id)));
+    } else {
+      all.push_back(
+          formatted("{0} cannot join, because its release of mainstay is too old for this cluster. "
+                    "Upgrade {0}",
+                    node_.name_of(id)));
     }
   }
   return all;

@@ -80,12 +80,17 @@ class Join {
   void begin_round(std::uint64_t ballot, bool is_restart_possible = false);
   void reset_joiner(const Member& self);
   bool all_hosts_are_there() const;
+  bool has_all_nodes() const;
   bool can_resume() const;
   Offer make_offer() const;
   std::vector<std::string> started_to_offer() const;
   void log_host_changes(const model::View& before);
   std::uint64_t view_fingerprint() const;
-  void conclude_round(std::vector<std::uint32_t> silent = {});
+  void conclude_round(const std::vector<std::uint32_t>& silent = {});
+  void note_too_old(const Exclusion& exclusion);
+  void withdraw();
+  bool was_apart() const;
+  void forget_cluster();
   void lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes);
   void keep_aside_if_diverged(const Replica& cluster, bool was_apart);
   void adopt_foreign_values(const Replica& cluster);
@@ -103,7 +108,7 @@ class Join {
   int level_;
   std::uint64_t ballot_ = 0;               ///< highest seen
   std::map<std::uint32_t, int> timeouts_;  ///< of rounds, since each member's last offer
-  std::vector<std::uint32_t> too_old_;
+  bool is_withdrawn_ = false;              ///< from the last round
 };
 
 }  // namespace mainstay::controller

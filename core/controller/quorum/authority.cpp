@@ -42,6 +42,12 @@ bool Authority::is_confirmed() const {
                                !cib::is_fencing_enabled(node_.cib()));
 }
 
+/// Whether the node is too old to join, and may run resources that the CIB does not show.
+bool Authority::hides_resources(std::uint32_t id) const {
+  return place_.too_old().contains(id) && !node_.nodes().down().contains(id) &&
+         !node_.nodes().is_tracked(id);
+}
+
 std::vector<std::string> Authority::silent_hosts() const {
   const auto* cluster = place_.in<InCluster>();
   std::vector<std::string> names;
@@ -49,7 +55,8 @@ std::vector<std::string> Authority::silent_hosts() const {
     return names;
   }
   for (const model::Node& host : node_.view().hosts) {
-    const bool is_unsynced = std::ranges::contains(cluster->unsynced_nodes, host.id);
+    const bool is_unsynced =
+        std::ranges::contains(cluster->unsynced_nodes, host.id) || hides_resources(host.id);
     if (!node_.nodes().members().contains(host.id) && (is_unsynced || !has_all_changes())) {
       names.push_back(node_.name_of(host.id));
     }
@@ -63,6 +70,10 @@ bool Authority::waits_for_silent_hosts() {
     return false;
   }
   std::optional<TimePoint>& since = place_.in<InCluster>()->silent_since;
+  if (std::ranges::any_of(place_.too_old(), [this](auto id) { return hides_resources(id); })) {
+    since.reset();
+    return true;
+  }
   since = since.value_or(node_.now().steady);
   const TimePoint due = *since + lost_daemon_timeout(node_.cib());
   if (due <= node_.now().steady) {

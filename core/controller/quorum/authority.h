@@ -51,6 +51,7 @@ class Authority {
   NodeIds active_members() const;
   bool has_all_changes() const;
   bool is_confirmed() const;
+  bool hides_resources(std::uint32_t id) const;
   bool waits_for_silent_hosts();
   void take_authority_from(const QuorumInfo& quorum_info);
 

@@ -220,6 +220,22 @@ void Replica::miss(const std::vector<std::uint32_t>& silent) {
   }
 }
 
+void Replica::exclude(std::uint32_t id, Activity activity) {
+  depart({id});
+  const std::string name = cib::name_of_node(document(), id);
+  if (name.empty() || (nodes().down().contains(id) && activity != Activity::some)) {
+    return;
+  }
+  if (activity == Activity::none && !cib::may_run_resources(document(), name)) {
+    parts_->nodes.take_as_down({id, name});
+    cib::set_transient_attribute(parts_->cib.document(), name, "maintenance", std::nullopt);
+    parts_->attributes.forget(name);
+    take_as_gone(id, {.name = name, .session = {}, .leaving = true});
+  } else if (!nodes().lost().contains(id)) {
+    parts_->nodes.miss(id);
+  }
+}
+
 void Replica::apply_shutdown(std::uint32_t from, WallTime sent) {
   cib::set_transient_attribute(parts_->cib.document(), nodes().members().at(from).name, "shutdown",
                                std::to_string(to_unix_seconds(sent)));
@@ -485,6 +501,11 @@ void Replica::learn_of_fencings(const std::set<std::string>& fenced,
       cib::set_transient_attribute(parts_->cib.document(), name, "terminate", "true");
     }
   }
+}
+
+std::string stored_identity(const Replica& replica) {
+  return replica.configurations().digest() +
+         (replica.supports(Feature::rising_level) ? "/" + std::to_string(replica.level()) : "");
 }
 
 bool has_no_configuration(const Replica& replica) {

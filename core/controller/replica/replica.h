@@ -20,15 +20,21 @@
 
 namespace mainstay::controller {
 
+/// What the offer of a node shows of its resources.
+enum class Activity : std::uint8_t { none, unknown, some };
+
 class Replica {
  public:
   explicit Replica(cib::Document document, const cib::Accepted& accepted = {},
-                   cib::Lineage lineage = {})
-      : parts_(std::make_unique<Parts>(std::move(document), accepted, std::move(lineage))) {}
+                   cib::Lineage lineage = {}, int level = kOldestLevel)
+      : parts_(std::make_unique<Parts>(std::move(document), accepted, std::move(lineage))) {
+    parts_->cib.set_level(level);
+  }
 
   const cib::Document& document() const { return parts_->cib.document(); }
-  /// The protocol level that all members support (see kLevel).
+  /// The cluster's protocol level. It never falls.
   int level() const { return parts_->cib.level(); }
+  bool supports(Feature feature) const { return parts_->cib.supports(feature); }
   /// Grows with everything that a plan may depend on.
   std::uint64_t position() const { return parts_->cib.position(); }
   const Configurations& configurations() const { return parts_->configurations; }
@@ -63,6 +69,8 @@ class Replica {
   /// Members of the view that send nothing. A former cluster member may still run its resources, so
   /// it is treated as lost.
   void miss(const std::vector<std::uint32_t>& silent);
+  /// A node whose release is too old. It is down if it runs nothing, and otherwise a lost daemon.
+  void exclude(std::uint32_t id, Activity activity);
   /// See RemoteNodes::learn_of_idle().
   void learn_of_idle_remotes(const std::map<std::string, std::string>& nodes) {
     parts_->remotes.learn_of_idle(nodes);
@@ -182,6 +190,9 @@ class Replica {
 
   std::unique_ptr<Parts> parts_;
 };
+
+/// Identifies what the disk holds of it. Only a daemon that finds this there may resume its state.
+std::string stored_identity(const Replica& replica);
 
 /// Whether it is empty, and no confirmed cluster has ever accepted that.
 bool has_no_configuration(const Replica& replica);

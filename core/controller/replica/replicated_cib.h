@@ -20,6 +20,7 @@ class ReplicatedCib {
   cib::Document& document() { return document_; }
 
   int level() const { return level_; }
+  bool supports(Feature feature) const { return controller::supports(level_, feature); }
   void set_level(int level) { level_ = level; }
 
   std::uint64_t position() const { return position_; }

@@ -216,6 +216,9 @@ std::uint64_t Replica::digest() const {
     for (const char* key : kKeysAtStart) {
       json[key] = std::move(all[key]);
     }
+    if (level() > kOldestLevel) {
+      json["level"] = level();
+    }
   }
   return fingerprint(to_cbor(json));
 }

@@ -6,6 +6,7 @@
 #include "core/base/format.h"
 #include "core/cib/accepted.h"
 #include "core/cib/saved_configurations.h"
+#include "core/cib/stored_level.h"
 
 namespace mainstay::controller {
 namespace {
@@ -19,7 +20,8 @@ constexpr Duration kAuthorsDelay{100};
 
 ConfigurationStorage::Copy ConfigurationStorage::current() const {
   const Configurations& configurations = node_.replica().configurations();
-  return {configurations.digest(), configurations.accepted()};
+  return {configurations.digest(), configurations.accepted(),
+          node_.supports(Feature::rising_level) ? node_.replica().level() : 0};
 }
 
 /// Nothing is written while it is open whose state is the cluster's, and whether that has quorum.
@@ -32,8 +34,9 @@ void ConfigurationStorage::store(bool is_suspended) {
   }
   const auto& [version, copy, session] =
       writing_.emplace(Write{node_.cib().version(), current(), node_.session()});
-  const std::string text = cib::with_lineage(node_.cib().configuration_text(),
-                                             node_.replica().configurations().lineage());
+  const std::string text =
+      cib::with_lineage(cib::with_level(node_.cib().configuration_text(), copy.level),
+                        node_.replica().configurations().lineage());
   node_.emit(StoreCib{version, cib::with_accepted(text, copy.accepted), copy.digest});
   if (!std::exchange(is_watching_, true)) {
     watched_version_ = version;

@@ -51,6 +51,7 @@ class ConfigurationStorage {
   struct Copy {
     std::string digest;
     cib::Accepted accepted;
+    int level = 0;
     bool operator==(const Copy&) const = default;
   };
   /// It also lasts from a failure until the retry.

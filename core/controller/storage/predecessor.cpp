@@ -16,7 +16,7 @@ void Predecessor::take_over(RestartRecord record) {
   idle_remotes_ring_ = record.ring;
   state_ = std::exchange(record.state, {});
   // The stored configuration may have been replaced while no daemon ran.
-  if (state_.configuration != node_.replica().configurations().digest()) {
+  if (state_.configuration != stored_identity(node_.replica())) {
     record.resumable.reset();
   }
   record_ = std::move(record);

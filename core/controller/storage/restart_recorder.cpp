@@ -48,7 +48,7 @@ void RestartRecorder::hand_over(const std::vector<DispatchedAction>& owed) {
   }
   RestartRecord record = *(saved_ = current());
   record.state = {.snapshot = node_.replica().encode(),
-                  .configuration = node_.replica().configurations().digest(),
+                  .configuration = stored_identity(node_.replica()),
                   .owed = encode_cbor(owed),
                   .written_at = node_.now().steady.time_since_epoch()};
   if (record.state.snapshot.size() > kMaxSnapshot) {

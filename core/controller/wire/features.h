@@ -1,10 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-// The protocol levels. A rolling upgrade works from the previous release only.
+// The protocol levels of this release and of the previous one. A new message, a new field that
+// matters, and any change to what all replicas compute are a Feature. The next release deletes
+// these flags, and raises both levels.
 #pragma once
+
+#include <cstdint>
 
 namespace mainstay::controller {
 
-inline constexpr int kOldestLevel = 5;  ///< that of 0.5.0
-inline constexpr int kLevel = 5;
+inline constexpr int kOldestLevel = 5;  ///< 0.5.0
+inline constexpr int kLevel = 6;
+
+enum class Feature : std::uint8_t {
+  rising_level,  ///< a cluster keeps its level, and does not admit a node that lacks it
+};
+
+constexpr bool supports(int level, Feature /*feature*/) {
+  return level >= kLevel;
+}
 
 }  // namespace mainstay::controller

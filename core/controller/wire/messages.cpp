@@ -36,7 +36,14 @@ static void fields(Codec& codec, Offer& offer) {
   codec("version", offer.version);
   codec("digest", offer.state_digest);
   codec.optional("level", offer.level);
-  codec.added("accepted", offer.accepted);
+  codec.optional("cluster_level", offer.cluster_level, offer.cluster_level > kOldestLevel);
+  codec.optional("all_nodes", offer.has_all_nodes);
+  cib::Accepted accepted = offer.accepted;
+  accepted.ring |= offer.cluster_level > kOldestLevel ? kOutranksPrevious : 0;
+  codec.added("accepted", accepted);
+  if (codec.is_reading()) {
+    offer.accepted = {accepted.ring & ~kOutranksPrevious, accepted.version};
+  }
   codec.optional("store_lost", offer.store_lost);
   codec.optional("fenced", offer.fenced);
   codec.optional("uses_remotes", offer.uses_remotes);

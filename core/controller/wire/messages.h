@@ -57,7 +57,13 @@ struct Offer {
   Migrations migrations = {};
   cib::Lineage lineage = {};  ///< empty if the sender has never had a configuration
   bool is_forced = false;     ///< its cluster runs with a quorum that an administrator has forced
+  int cluster_level = kOldestLevel;  ///< of the offered state
+  bool has_all_nodes = false;        ///< all nodes of its corosync.conf are members of the view
 };
+
+/// An offer with a higher cluster_level must win even as the previous release ranks offers. That
+/// release therefore reads Offer::accepted with this bit in its ring.
+inline constexpr std::uint64_t kOutranksPrevious = 1ULL << 62U;
 
 /// The round ends here, without those who have not offered yet.
 struct EndRound {

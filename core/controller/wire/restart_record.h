@@ -49,7 +49,7 @@ struct Resumable {
 
 struct SavedState {
   std::string snapshot{};
-  std::string configuration{};  ///< the digest of that in the snapshot
+  std::string configuration{};  ///< see stored_identity()
   std::string owed{};           ///< an encoded list, see OwedNotifications
   Duration written_at{0};       ///< by the steady clock
   bool operator==(const SavedState&) const = default;

@@ -13,19 +13,13 @@
 namespace mainstay::simulation {
 namespace {
 
-Check check_member(const World& world, const NodeSet& members, const Node& member) {
-  int level = controller::kLevel;
-  for (const Node& node : world.nodes) {
-    // A node whose shutdown is blocked is still a member.
-    const bool is_staying =
-        node.controller() != nullptr && !node.is_alone() && world.corosync.is_quorate(node.id);
-    if (node.daemon && (members.contains(node.id) || is_staying)) {
-      level = std::min(level, node.daemon->level());
-    }
-  }
+Check check_member(World& world, const NodeSet& members, const Node& member) {
+  const bool is_upgraded = std::ranges::all_of(world.corosync.nodelist(), [&](NodeId id) {
+    return members.contains(id) && world.node(id).daemon->level() == controller::kLevel;
+  });
   const controller::ClusterInfo info = member.controller()->info();
-  if (info.level < level) {
-    return {"recovery", {}, member.name + " uses an older protocol level than all members support"};
+  if (is_upgraded && info.level < controller::kLevel) {
+    return {"recovery", {}, member.name + " uses an older protocol level than all nodes support"};
   }
   return {"recovery", kAnyResource,
           !info.idle                           ? member.name + " is not an idle member"
