@@ -3,7 +3,6 @@
 """A standalone daemon starts, recovers and stops a native agent and a script. It requires no root. Usage: standalone_test.py BUILD"""
 
 import os
-import re
 import socket
 import subprocess
 import sys
@@ -39,7 +38,7 @@ class Standalone(unittest.TestCase):
         return done.stdout
 
     def check_recovery(self, *meta):
-        """Returns the resource's configuration."""
+        """Returns the status of the cluster after the recovery."""
         state = self.directory / "Web.state"
         self.mainstay("resource", "create", "Web", "ocf:heartbeat:Dummy", f"state={state}", "op", "monitor", "interval=1s", *meta,
                       f"--wait={TIMEOUT}")
@@ -49,18 +48,18 @@ class Standalone(unittest.TestCase):
             self.assertLess(time.monotonic(), deadline, "the resource was not recovered")
             time.sleep(0.01)
         self.mainstay("resource", "enable", "Web", f"--wait={TIMEOUT}")
-        self.assertRegex(self.mainstay("resource", "status"), r"Web\s.*Started node1")
+        status = self.mainstay("status", "--full")
+        self.assertRegex(status, r"Web\s.*Started node1")
         self.assertRegex(self.mainstay("resource", "failcount", "show", "Web"), r"node1: 1\b")
-        configuration = self.mainstay("resource", "config", "Web")
         self.mainstay("resource", "disable", "Web", f"--wait={TIMEOUT}")
         self.assertFalse(state.exists())
-        return re.sub(r"\s+", " ", configuration)
+        return status
 
     def test_native_agent(self):
-        self.assertIn("Implementation: native", self.check_recovery())
+        self.assertNotIn("shell agent used", self.check_recovery())
 
     def test_script(self):
-        self.assertIn("Implementation: script", self.check_recovery("meta", "agent-implementation=script"))
+        self.assertIn("shell agent used", self.check_recovery("meta", "agent-implementation=shell"))
 
 
 if __name__ == "__main__":
