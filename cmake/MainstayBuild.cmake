@@ -55,28 +55,24 @@ function(mainstay_compile_together target)
     UNITY_BUILD ${MAINSTAY_COMPILE_TOGETHER} UNITY_BUILD_BATCH_SIZE ${MAINSTAY_SOURCES_TOGETHER})
 endfunction()
 
-# mainstay_precompile(<target> <header>...): the target precompiles these headers. With clang, it adds the large ones of the libraries.
-function(mainstay_precompile target)
-  target_precompile_headers(${target} PRIVATE ${ARGN})
-  # clang loads only the declarations that a source uses, so large headers cost the other sources nothing.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    target_precompile_headers(${target} PRIVATE <deque> <filesystem> <fstream> <sstream> <boost/asio/io_context.hpp>
-      <boost/asio/local/stream_protocol.hpp> <boost/asio/posix/stream_descriptor.hpp> <boost/asio/steady_timer.hpp>
-      <nlohmann/json.hpp> <pugixml.hpp>)
-    if(MAINSTAY_QUICK)
-      target_precompile_headers(${target} PRIVATE ${CMAKE_SOURCE_DIR}/cmake/common_templates.h)
-      target_include_directories(${target} PRIVATE ${CMAKE_SOURCE_DIR})
-    endif()
-  endif()
-endfunction()
+# clang loads only the precompiled declarations that a source uses, so large headers cost the other sources nothing.
+add_library(mainstay_large_headers INTERFACE)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  target_precompile_headers(mainstay_large_headers INTERFACE <deque> <filesystem> <fstream> <sstream> <boost/asio/io_context.hpp>
+    <boost/asio/local/stream_protocol.hpp> <boost/asio/posix/stream_descriptor.hpp> <boost/asio/steady_timer.hpp>
+    <nlohmann/json.hpp> <pugixml.hpp>)
+  if(MAINSTAY_QUICK)
+    target_precompile_headers(mainstay_large_headers INTERFACE ${CMAKE_CURRENT_LIST_DIR}/common_templates.h)
+    target_include_directories(mainstay_large_headers INTERFACE ${CMAKE_SOURCE_DIR})
+  endif()
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp") # Otherwise ccache could not reuse precompiled headers.
 endif()
 
 # What nearly every source reads of the standard library is compiled once for all folders; lint compiles each source without it.
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/headers.cpp CONTENT "// Nothing but the precompiled headers.\n")
 add_library(mainstay_headers OBJECT ${CMAKE_BINARY_DIR}/headers.cpp)
-mainstay_precompile(mainstay_headers <algorithm> <array> <chrono> <cstdint> <expected> <functional> <map> <memory>
+target_link_libraries(mainstay_headers PRIVATE mainstay_large_headers)
+target_precompile_headers(mainstay_headers PRIVATE <algorithm> <array> <chrono> <cstdint> <expected> <functional> <map> <memory>
   <optional> <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
 
 # CMake warns about each target that reuses precompiled headers while they are disabled.

@@ -13,8 +13,8 @@ endif()
 # GoogleTest's headers cost more than most tests; lint compiles each test without this.
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp CONTENT "int main() {}\n")
 add_executable(mainstay_test_headers ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp)
-target_link_libraries(mainstay_test_headers PRIVATE GTest::gmock)
-mainstay_precompile(mainstay_test_headers <gmock/gmock.h> <gtest/gtest.h>)
+target_link_libraries(mainstay_test_headers PRIVATE GTest::gmock mainstay_large_headers)
+target_precompile_headers(mainstay_test_headers PRIVATE <gmock/gmock.h> <gtest/gtest.h>)
 
 add_subdirectory(support)
 add_subdirectory(unit)
