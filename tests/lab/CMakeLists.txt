@@ -19,7 +19,7 @@ set(night_self_healing_parameters 2 3 events)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
 # `./test --gate` runs these, and shorter runs of the fault injection.
-set(gate night_safety night_runtime_guarantees night_runtime_rules night_fencing night_ordinary_life night_upgrade_from_fourth
+set(gate night_safety night_runtime_guarantees night_runtime_rules night_fencing night_ordinary_life night_upgrade_under_load
   night_el_hosts_el9)
 
 # These depend on timing, or need both processor cores, as emulated machines do.
@@ -102,15 +102,14 @@ mainstay_long_test(gate_postgresql_faults GATE LABELS hosts WEIGHT 2 SEEDS 0 1
 # ctest starts the test with the highest cost first. The story measures failover times, so it runs alone.
 set_tests_properties(lab_story PROPERTIES RUN_SERIAL ON COST 1000)
 set_tests_properties(night_safety night_runtime_guarantees PROPERTIES COST 1000)
-set_tests_properties(lab_upgrade lab_first_cluster PROPERTIES COST 200)
+set_tests_properties(lab_upgrade lab_upgrade_limits lab_first_cluster PROPERTIES COST 200)
 # The first run of the tutorial installs the image of its hosts.
 set_tests_properties(lab_el_tutorial PROPERTIES COST 300)
-set_tests_properties(lab_upgrade lab_el_tutorial PROPERTIES TIMEOUT 1800)
-set_property(TEST lab_first_cluster lab_rpm_package lab_upgrade APPEND PROPERTY LABELS long)
+set_tests_properties(lab_upgrade lab_upgrade_limits lab_el_tutorial PROPERTIES TIMEOUT 1800)
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
-  night_load_balancer night_postgresql_benchmark night_quorum_votes night_virtual_machines
+  night_load_balancer night_postgresql_benchmark night_quorum_votes night_upgrade_under_load night_virtual_machines
   night_bundles night_partial_agents_bookworm night_partial_agents_trixie night_partial_agents_sid
   night_first_month_haproxy night_first_month_postgresql night_postgresql_conversion
   night_first_month_pgsql night_first_month_mariadb night_first_month_redis PROPERTIES RESOURCE_LOCK packages)

@@ -16,6 +16,7 @@ from harness.host import Host
 from harness.narrator import Narrator
 from harness.postgresql_cluster import PostgresqlCluster
 from harness.process import call
+from harness.releases import released_debs
 from harness.running import ROOT, built_package, say_how_to_log_in
 
 SKIP_RETURN_CODE = 77
@@ -27,7 +28,7 @@ def pytest_addoption(parser):
     add("--package", help="the mainstay_*.deb to test (default: the newest in out/)")
     add("--keep", action="store_true", help="leave the hosts running and print how to log in")
     add("--released", default=call(f"{ROOT}/tests/data-directory").out.strip() + "/released", metavar="DIRECTORY",
-        help="upgrade: contains the packages of 0.1.0, and those of each later release in a subdirectory such as 0.3.0")
+        help="contains the packages of each earlier release, in a subdirectory such as 0.5.0")
     add("--seed", type=int, help="fault_injection, postgresql_faults, self_healing, soak (default: random); "
                                  "generated_parity, apache, power_cuts, postgresql_power_cuts: first seed (default: 1)")
     add("--sequences", type=int, default=100, help="apache: number of generated sequences (default: 100)")
@@ -147,8 +148,13 @@ def host_names(request, node_count):
 
 
 @pytest.fixture
-def debs(request):
-    """The paths of the packages that `lab` installs. A module may override this fixture."""
+def deb_names(request):
+    return hosts_marker(request).kwargs.get("debs", ["mainstay"])
+
+
+@pytest.fixture
+def new_debs(request, deb_names):
+    """The paths of the packages under test."""
     def find(name):
         if name == "mainstay":
             return request.getfixturevalue("package")
@@ -156,7 +162,15 @@ def debs(request):
         beside = glob.glob(f"{os.path.dirname(os.path.abspath(chosen))}/{name}_*.deb") if chosen else []
         return max(beside, key=os.path.getmtime) if beside else built_package(f"{name}_*.deb")
 
-    return [find(name) for name in hosts_marker(request).kwargs.get("debs", ["mainstay"])]
+    return [find(name) for name in deb_names]
+
+
+@pytest.fixture
+def debs(request, deb_names):
+    """The paths of the packages that `lab` installs: `new_debs`, unless the marker `hosts` has a `release`. A module may override this."""
+    if release := hosts_marker(request).kwargs.get("release"):
+        return released_debs(request.config.option.released, release, deb_names)
+    return request.getfixturevalue("new_debs")
 
 
 @pytest.fixture

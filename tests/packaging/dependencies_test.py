@@ -9,12 +9,13 @@ from harness import rpms
 from harness.distributions import EL9
 from harness.manual import inline_command
 from harness.process import call
+from harness.releases import COMMITS, PREVIOUS_RELEASE
 from harness.running import ROOT
 
 COMPAT = "mainstay-pacemaker-compat"
 CLIENTS = {"pcs", "pcs-snmp", "sbd", "booth-site", "dlm", "resource-agents", "fence-agents-all"}
 PACEMAKER = {"pacemaker", "pacemaker-cli"}
-RELEASED = "3632e0c"
+RELEASED = COMMITS[PREVIOUS_RELEASE]
 
 
 def documented(part):
@@ -29,7 +30,7 @@ def system(tmp_path, stubs, mainstay):
 @pytest.fixture(scope="session")
 def released(tmp_path_factory):
     if call("git", "-C", ROOT, "cat-file", "-e", RELEASED, check=False).code != 0:
-        pytest.skip("the git history does not contain 0.2.0")
+        pytest.skip(f"the git history does not contain {PREVIOUS_RELEASE}")
     return rpms.as_repository(rpms.build_mainstay(tmp_path_factory.mktemp("released"), EL9, RELEASED))
 
 
@@ -117,7 +118,7 @@ def test_upgrade_from_released_version(tmp_path, stubs, released, mainstay):
     system.add_repository("mainstay", mainstay)
     system.dnf("upgrade")
     versions = {version for name, version in system.installed().items() if "mainstay" in name}
-    assert len(versions) == 1 and versions != {"0.2.0"}
+    assert len(versions) == 1 and versions != {PREVIOUS_RELEASE}
     assert not PACEMAKER & system.installed().keys()
     assert (system.root / "usr/share/pacemaker/pacemaker-3.9.rng").exists()
     system.dnf("install sbd dlm booth-site")

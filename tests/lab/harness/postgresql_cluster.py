@@ -56,7 +56,7 @@ class PostgresqlCluster(PostgresqlServers):
     def create_cluster(self, options: str = "") -> None:
         """The cluster starts at boot and has self-healing. `options` are further arguments of `cluster setup`."""
         nodes = [f"{name} addr={HEARTBEAT}.{number} addr={SERVICE}.{number}" if self.second_link else name
-                 for name, number in self.lab.numbers.items()]
+                 for name, number in self.lab.numbers.items() if name in self.nodes]
         self.mainstay(f"cluster setup field {' '.join(nodes)} {options} --start --enable --wait={self.timeout:.0f}")
         self.mainstay("property set self-healing=true")
         for command in self.lab.bmcs.device_commands(self.nodes, race_delay=self.race_delay):

@@ -1,16 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """What playbooks do to Pacemaker: they write cib.xml on stopped nodes, control pacemaker.service and install its package."""
 
-import shutil
 import time
 
 import pytest
 
 from harness import packages
 from harness.errors import LabError
-from harness.narrator import Narrator
-from harness.running import ROOT, built_package
-from scenarios.upgrade import PREVIOUS_RELEASE, released_debs
+from harness.releases import PREVIOUS_RELEASE, apt_install
+from harness.running import ROOT
 
 CIB = "/var/lib/pacemaker/cib/cib.xml"
 COMPAT = ["mainstay", "mainstay-pacemaker-compat", "mainstay-pcs"]
@@ -58,18 +56,15 @@ def test_offline_edits_lose_no_acknowledged_change(lab, admin):
     admin.type("node2", "mainstay status", expect=("cib.xml was edited or damaged.*is older than", "First", "Second"))
 
 
-def test_offline_edit_of_a_released_store(open_lab, request, package):
-    old = released_debs(f"{request.config.option.released}/{PREVIOUS_RELEASE}")
-    with open_lab(request.node, ["alone"], old) as lab:
-        admin = Narrator(lab)
-        lab.boot_all()
-        admin.type("alone", "systemctl start mainstayd")
-        admin.type_until("alone", "mainstay property set stonith-enabled=false")
-        admin.type("alone", "mainstay cib >old.xml && mainstay resource create Last ocf:heartbeat:Dummy && systemctl stop mainstayd")
-        for deb in (package, built_package("libmainstay-dev_*.deb")):
-            shutil.copy(deb, lab.hosts["alone"].root + "/root/")
-        admin.type("alone", "dpkg -i *.deb && cp old.xml /var/lib/mainstay/cib/cib.xml && systemctl start mainstayd")
-        admin.type_until("alone", "mainstay status", expect=("is older than", "Last"))
+@pytest.mark.hosts("alone", release=PREVIOUS_RELEASE)
+def test_offline_edit_of_a_released_store(lab, admin, new_debs):
+    lab.boot_all()
+    admin.type("alone", "systemctl start mainstayd")
+    admin.type_until("alone", "mainstay property set stonith-enabled=false")
+    admin.type("alone", "mainstay cib >old.xml && mainstay resource create Last ocf:heartbeat:Dummy && systemctl stop mainstayd")
+    admin.type("alone", apt_install(lab.hosts["alone"], new_debs), timeout=300)
+    admin.type("alone", "cp old.xml /var/lib/mainstay/cib/cib.xml && systemctl start mainstayd")
+    admin.type_until("alone", "mainstay status", expect=("is older than", "Last"))
 
 
 @pytest.mark.hosts("node1", "node2", "node3", debs=COMPAT)

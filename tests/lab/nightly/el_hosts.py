@@ -1,26 +1,26 @@
 # SPDX-License-Identifier: Apache-2.0
 """The life of a cluster on hosts with the layout of Enterprise Linux, from the installation of the RPMs to their removal."""
 
-import glob
 import sys
 import time
 
 import pytest
 
-from harness import CannotRun, rpms, web_cluster
+from harness import rpms, web_cluster
 from harness.el import PROFILES
 from harness.el.host import built_rpms
 from harness.footprint import Footprint
 from harness.host import Host
 from harness.manual import inline_command, typed_lines
 from harness.narrator import Narrator
+from harness.releases import COMMITS, PREVIOUS_RELEASE, REFUSED_RELEASE, released_debs, running_version
 from harness.running import ROOT
 from nightly import take_over
 from scenarios import el_tutorial, first_cluster
 from scenarios.first_cluster import GUIDE, ONLINE, README, runs_on
+from scenarios.upgrade_limits import BOTH_WAYS
 
 INSTALL = "docs/install.md"
-RELEASE_0_3_0 = "56d6f676"
 # Files of the packages that dnf installs and removes with mainstay, and of other services.
 OTHERS = first_cluster.OTHERS + r"|^/(var/lib/(dnf|rpm|NetworkManager)|etc/firewalld|run/(httpd|NetworkManager|firewalld|faillock))"
 
@@ -133,26 +133,40 @@ def test_take_over_and_roll_back(lab, admin):
     take_over.roll_back(lab, admin, (r"VIP\s.*Started node2", r"Web\s.*Started node2"))
 
 
-def test_rolling_upgrade(lab, admin, pytestconfig, tmp_path):
-    """No RPM of 0.3.0 was released, so this builds one from its spec and its Debian package."""
-    released = glob.glob(f"{pytestconfig.option.released}/0.3.0/mainstay_*.deb")
-    if not released:
-        raise CannotRun(f"no package of 0.3.0 in {pytestconfig.option.released}")
-    old = list(rpms.repack_release(tmp_path, RELEASE_0_3_0, released[0]).glob("mainstay-[0-9]*.rpm"))
+def install_release(lab, admin, release, pytestconfig, directory):
+    """No RPMs were released, so this builds them from the spec and the Debian package."""
+    [deb] = released_debs(pytestconfig.option.released, release)
+    built = rpms.repack_release(directory, COMMITS[release], deb)
     lab.boot_all()
     for node, host in lab.hosts.items():
-        host.offer(old)
+        host.offer([rpm for name in ("mainstay", "mainstay-remote") for rpm in built.glob(f"{name}-[0-9]*.rpm")])
         prepare(admin, node)
-        # 0.3.0 requires Debian's directory for corosync's log, and these programs were built with Debian's plugin directory.
-        host.run("mkdir /var/log/corosync && ln -s /usr/lib64/mainstay /usr/lib/*-linux-gnu/")
-        admin.type(node, "mainstay --version", expect="0.3.0")
+        host.run("ln -s /usr/lib64/mainstay /usr/lib/*-linux-gnu/")  # These programs were built with Debian's plugin directory.
+        admin.type(node, "mainstay --version", expect=release)
+
+
+@pytest.mark.hosts("node1")
+def test_older_daemon_is_upgraded_only_when_stopped(lab, admin, pytestconfig, tmp_path):
+    install_release(lab, admin, REFUSED_RELEASE, pytestconfig, tmp_path)
+    host = lab.hosts["node1"]
+    admin.type("node1", "systemctl start mainstayd && mainstay resource create Kept ocf:heartbeat:Dummy")
+    host.offer(built_rpms())
+    install = host.install("mainstay", "mainstay-remote", "mainstay-pacemaker-compat", "mainstay-pcs")
+    admin.type("node1", install, code=1, expect=(f"mainstayd {REFUSED_RELEASE} is running", *BOTH_WAYS))
+    admin.type("node1", "rpm --query --all 'mainstay*'", expect=rf"\Amainstay-{REFUSED_RELEASE}\S+\s*\Z")
+    admin.type("node1", f"systemctl stop mainstayd && {install}", expect="Upgraded", reject="scriptlet failed")
+    admin.type("node1", "systemctl start mainstayd && mainstay resource config", expect="Kept")
+
+
+def test_rolling_upgrade(lab, admin, pytestconfig, tmp_path):
+    install_release(lab, admin, PREVIOUS_RELEASE, pytestconfig, tmp_path)
     web_cluster.create(admin, list(lab.hosts))
     lab.client.start(web_cluster.VIP)
     begin = lab.client.wait_answer(time.monotonic())
     for node, host in lab.hosts.items():
         host.offer(built_rpms())
         admin.type(node, host.install("mainstay"), expect="Upgraded", reject="scriptlet failed")
-        admin.type_until(node, "/proc/$(systemctl show -P MainPID mainstayd)/exe --version", reject="0.3.0")
+        admin.type_until(node, running_version(), reject=PREVIOUS_RELEASE)
         admin.type_until(node, "mainstay status wait 5 && mainstay status", expect=(ONLINE, *runs_on("node2")), reject="Failed")
     admin.claim(not lab.client.lost(begin) and not lab.bmcs.switched, "no request was lost, and no node was fenced")
     admin.type("node1", "mainstay node standby node2 --wait")

@@ -1,15 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The helper processes of mainstayd hang or are replaced, and the package of 0.2.0 is upgraded. No healthy resource is disturbed."""
+"""The helper processes of mainstayd hang or are replaced, and the package is upgraded. No healthy resource is disturbed."""
 
 import os
 import re
-import shutil
 from pathlib import Path
 
 import pytest
 
-from harness.narrator import Narrator
-from scenarios.upgrade import released_debs
+from harness.releases import PREVIOUS_RELEASE, apt_install
 
 LIBEXEC = "/usr/libexec/mainstay"
 ONLINE = r"\* Online: \[ node1 node2 \]"
@@ -148,15 +146,12 @@ def test_cluster_kill_leaves_the_resources_running(lab, admin):
     admin.claim(lab.bmcs.switched, "node1 was fenced")
 
 
+@pytest.mark.hosts(release=PREVIOUS_RELEASE)
 @pytest.mark.parametrize("first", ["replica", "primary"])
-def test_upgrade_keeps_the_promotion_scores(open_lab, request, package, first):
-    old = [deb for deb in released_debs(f"{request.config.option.released}/0.2.0") if "libmainstay-dev" not in deb]
-    with open_lab(request.node, ["node1", "node2"], old) as lab:
-        admin = Narrator(lab)
-        nodes = set_up(lab, admin)
-        for node in nodes if first == "primary" else reversed(nodes):
-            shutil.copy(package, f"{lab.hosts[node].root}/root/new.deb")
-            admin.type(node, "dpkg -i /root/new.deb", timeout=300)
-            assert_undisturbed(lab, admin)
-            admin.type(node, "systemctl restart mainstayd")
-            assert_undisturbed(lab, admin)
+def test_upgrade_keeps_the_promotion_scores(lab, admin, new_debs, first):
+    nodes = set_up(lab, admin)
+    for node in nodes if first == "primary" else reversed(nodes):
+        admin.type(node, apt_install(lab.hosts[node], new_debs), timeout=300)
+        assert_undisturbed(lab, admin)
+        admin.type(node, "systemctl restart mainstayd")
+        assert_undisturbed(lab, admin)

@@ -4,7 +4,6 @@
 import contextlib
 import json
 import pathlib
-import shutil
 import time
 
 import jsonschema
@@ -12,8 +11,8 @@ import pytest
 
 from harness import web_cluster
 from harness.manual import typed_lines
+from harness.releases import PREVIOUS_RELEASE, apt_install
 from nightly.drills import OPENAPI, SHORTEST_GAP_S, TOLERANCE_S, nodes_and_client
-from scenarios.upgrade import PREVIOUS_RELEASE, released_debs
 
 
 def report(admin, node, command, schema):
@@ -179,23 +178,18 @@ def test_thousand_resources(lab, admin):
     admin.type("node1", f"journalctl -u mainstayd --since @{since:.3f} -g event=history | wc; bash -c 'time mainstay availability' | tail")
 
 
-class TestRollingUpgrade:
-    @pytest.fixture
-    def debs(self, pytestconfig):
-        return released_debs(f"{pytestconfig.option.released}/{PREVIOUS_RELEASE}")
+@pytest.mark.hosts(release=PREVIOUS_RELEASE)
+def test_with_a_member_of_the_previous_release(lab, admin, new_debs):
+    nodes_and_client(lab, admin, "--start --enable")
+    admin.type("node1", apt_install(lab.hosts["node1"], new_debs), timeout=300)
+    admin.type_until("node1", "mainstay status wait && mainstay status", expect="Current DC: node2")
+    with measured(admin, "node1", "resource") as killed:
+        admin.type("node2", "systemctl kill --signal=KILL apache2")
+    assert killed["cause"].startswith("Web: monitor failed on node2")
 
-    def test_with_a_member_of_the_previous_release(self, lab, admin, package):
-        nodes_and_client(lab, admin, "--start --enable")
-        shutil.copy(package, f"{lab.hosts['node1'].root}/root/new.deb")
-        admin.type("node1", "dpkg -i new.deb && systemctl restart mainstayd")
-        admin.type_until("node1", "mainstay status wait && mainstay status", expect="Current DC: node2")
-        with measured(admin, "node1", "resource") as killed:
-            admin.type("node2", "systemctl kill --signal=KILL apache2")
-        assert killed["cause"].startswith("Web: monitor failed on node2")
-
-        admin.chapter("The earlier release accepts actions with reasons")
-        admin.type("node2", "systemctl restart mainstayd")
-        admin.type_until("node1", "mainstay status wait && mainstay status", expect=("Current DC: node1", r"Online: \[ node1 node2 \]"))
-        with measured(admin, "node1", "standby") as moved:
-            admin.type("node2", "mainstay node standby node2")
-        assert any("because node2 is in standby" in action["text"] for action in moved["actions"])
+    admin.chapter("The earlier release accepts actions with reasons")
+    admin.type("node2", "systemctl restart mainstayd")
+    admin.type_until("node1", "mainstay status wait && mainstay status", expect=("Current DC: node1", r"Online: \[ node1 node2 \]"))
+    with measured(admin, "node1", "standby") as moved:
+        admin.type("node2", "mainstay node standby node2")
+    assert any("because node2 is in standby" in action["text"] for action in moved["actions"])

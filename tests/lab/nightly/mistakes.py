@@ -19,7 +19,7 @@ def test_setup_without_a_cluster_name(lab, admin):
     for node in ("node1", "node2"):
         admin.type(node, "mainstay cluster setup node1 node2", code=1, expect="cluster setup NAME node1 node2", reject="--force")
     admin.type("node1", "mainstay cluster setup other node1 node2 --force", expect="node2: .* is destroyed")
-    admin.type("node1", "mainstay cluster setup node1 node2 --force")  # Scripts for 0.4.0 may use that name.
+    admin.type("node1", "mainstay cluster setup node1 node2 --force")  # Existing scripts may use that name.
 
 
 def test_address_of_a_node(lab, admin):

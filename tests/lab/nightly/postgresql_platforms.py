@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""ocf:mainstay:postgresql from its RPM on Enterprise Linux, in the web UI, and beside an earlier release."""
+"""ocf:mainstay:postgresql from its RPM on Enterprise Linux, and in the web UI."""
 
 import glob
 import sys
@@ -14,10 +14,8 @@ from harness.postgresql_cluster import DEBS, PostgresqlCluster
 from harness.postgresql_layouts import DEBIAN_BINDIR, ENTERPRISE_LINUX
 from harness.postgresql_servers import PACKAGES
 from harness.postgresql_writers import PostgresqlWriters
-from harness.process import call
 from harness.running import ROOT, built_package
 from nightly.el_hosts import prepare
-from scenarios.upgrade import released_debs
 
 AGENT = "mainstay-agent-postgresql"
 
@@ -73,25 +71,3 @@ def test_web_ui_shows_the_details(start_postgresql, lab, admin):
         page.wait_text("state = primary", "state = streaming", "synchronous = 1", f"timeline = {timeline}", "lag_bytes = ")
         cluster.mainstay("resource move db-clone --promoted")
         page.wait_text(f"timeline = {timeline + 1}")
-
-
-@pytest.mark.hosts(debs=DEBS)
-def test_agent_waits_for_the_end_of_a_rolling_upgrade(lab, admin, debs, pytestconfig):
-    cluster, old = PostgresqlCluster(lab), lab.hosts["node2"]
-    call("chroot", old.root, "dpkg", "--purge", AGENT)
-    old.install_debs(released_debs(f"{pytestconfig.option.released}/0.4.0")[:1])
-    cluster.boot()
-    cluster.create_databases()
-    admin.type("node2", "mainstay --version", expect="0.4.0")
-    with cluster.diagnosed("earlier-release"):
-        cluster.create_cluster()
-        before = [cluster.fingerprint(node) for node in cluster.nodes]
-        create = f"mainstay resource create db ocf:mainstay:postgresql pgdata={cluster.layout.pgdata} promotable"
-        admin.type("node1", create, code=1, expect="Upgrade all nodes first")
-        admin.type("node1", f"{create} --force")
-        cluster.wait_for_notice("Upgrade all nodes first")
-        assert [cluster.fingerprint(node) for node in cluster.nodes] == before
-        admin.type("node2", f"dpkg -i {' '.join(packages.copy_in(old, debs))}")
-        cluster.wait_for_state("node2", "streaming")
-        assert cluster.primary() == "node1"
-        assert not lab.bmcs.switched

@@ -4,7 +4,6 @@
 import json
 import os
 import re
-import shutil
 import time
 
 import pytest
@@ -12,7 +11,6 @@ import pytest
 from harness import bmc, web_cluster
 from harness.files import write
 from harness.process import call
-from scenarios.upgrade import released_debs
 
 NODES = ["node1", "node2", "node3"]
 BLOCK = "INPUT -p udp --dport 5405 -j DROP"
@@ -111,22 +109,6 @@ def test_before_setup(lab, admin):
     admin.type("node2", f"iptables -D {BLOCK}")
     admin.type("node1", "mainstay cluster start --all", reject="Error|Warning")
     expect(findings(admin), ("fencing", "error", "", "no fence device is configured"))
-
-
-@pytest.mark.hosts(*NODES)
-def test_older_release(lab, admin, pytestconfig):
-    for node in NODES[1:]:
-        for deb in released_debs(f"{pytestconfig.option.released}/0.2.0"):  # It has no `check`.
-            shutil.copy(deb, f"{lab.hosts[node].root}/root/{os.path.basename(deb)}")
-    lab.boot_all()
-    for node in NODES[1:]:
-        admin.type(node, f"dpkg -i *.deb && echo hacluster:{web_cluster.PASSWORD} | chpasswd && systemctl start mainstay-gate.socket")
-    admin.type("node1", f"mainstay host auth node3 -p {web_cluster.PASSWORD}")
-    expect(findings(admin, " ".join(NODES)), *(("versions", "error", node, "does not support 'check'") for node in NODES[1:]))
-    admin.type("node1", f"mainstay cluster setup mixed {' '.join(NODES)} --start", reject="Error|Warning")
-    admin.type_until("node3", "mainstay status", expect=r"Online: \[ node1 node2 node3 \]")
-    admin.type("node3", "mainstay resource defaults", expect="resource-stickiness=1$")
-    admin.type("node1", "mainstay cluster rolling-reboot --yes", code=1, expect="node3: its version .* does not support")
 
 
 def plant_corosync_files(admin):

@@ -1,15 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Adding and removing remote and guest nodes: hosts that are not ready, concurrent commands, the key files and a member of 0.2.0."""
+"""Adding and removing remote and guest nodes: hosts that are not ready, concurrent commands and the key files."""
 
-import shutil
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from harness.manual import typed_lines
 from harness.remote_cluster import DEBS, FAR, KEY, SECRET, RemoteCluster
-from harness.running import built_package
-from scenarios.upgrade import released_debs
 
 pytestmark = pytest.mark.hosts("node1", "node2", FAR, debs=DEBS)
 SET_UP_LATER = {"expect": f"Warning: .*cluster authkey remote {FAR}", "reject": "Error"}
@@ -139,44 +136,3 @@ def test_only_own_keys_are_deleted(cluster):
 
     cluster.chapter("Pacemaker keeps the secret after a rollback")
     cluster.type("node2", f"mainstay cluster authkey remote && touch /var/lib/pacemaker/cib/cib.xml && {purge} && test -s {SECRET}")
-
-
-class TestRollingUpgrade:
-    @pytest.fixture
-    def debs(self, pytestconfig):
-        return released_debs(f"{pytestconfig.option.released}/0.2.0")  # the last release without remote nodes
-
-    def test_member_of_the_previous_release(self, lab, cluster, package):
-        def upgrade(host, *more):
-            for deb in (package, *more):
-                shutil.copy(deb, f"{lab.hosts[host].root}/root/")
-            cluster.type(host, "dpkg -i mainstay*.deb", timeout=300)
-
-        both = r"\* Online: \[ node1 node2 \]"
-        cluster.cli("resource create A ocf:heartbeat:Dummy --wait")
-        upgrade(FAR, built_package("mainstay-remote_*.deb"))
-        upgrade("node1")
-        cluster.shows(both, "different versions", "Current DC: node2")
-
-        cluster.chapter("The upgraded node refuses all three kinds")
-        cluster.cli("cluster cib bundle.xml")
-        cluster.cli("resource bundle create db container podman image=localhost/none network control-port=3122 --disabled -f bundle.xml")
-        cluster.cli("resource create inner ocf:heartbeat:Dummy bundle db -f bundle.xml")
-        for line in (f"cluster node add-remote {FAR}", f"cluster node add-guest {FAR} A", "cluster cib-push bundle.xml scope=resources"):
-            cluster.cli(line, code=1, expect="Upgrade node2 first")
-
-        cluster.chapter("An upgraded DC does not start a connection that the other node adds")
-        cluster.type("node2", "systemctl restart mainstayd")
-        cluster.shows(both, "Current DC: node1")
-        cluster.type("node2", f"mainstay cluster node add-remote {FAR}")
-        cluster.cli(f"constraint location A prefers {FAR}")
-        cluster.cli(f"cluster authkey remote {FAR}")
-        cluster.shows(f"{FAR} is offline", "A.*Started node", "do not start while .* earlier release", reject="Failed")
-
-        cluster.chapter("The node comes online after the last upgrade")
-        upgrade("node2")
-        cluster.shows(both, f"A.*Started {FAR}", "Health: OK")
-        cluster.cli(f"resource move {FAR} && mainstay check")
-        cluster.cli(f"cluster node remove-remote {FAR} && mainstay cluster node add-remote {FAR} --wait")
-        cluster.shows(f"A.*Started {FAR}", "Health: OK")
-        assert not lab.bmcs.switched

@@ -1,22 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A running cluster of an earlier release is upgraded host by host, on two and on three hosts.
+"""A running cluster of the previous release is upgraded node by node, on two and on three nodes. One node goes back on the way.
 
-From 0.1.0, once the usual way, where a host's services move away while its daemon is restarted, and once in maintenance-mode,
-where they stay. From later releases the package restarts the daemon and nothing moves. Fencing is on as soon as all nodes
-support it. A client asks for the page every 5 ms: no request is lost but those of the planned move, and none while the
+The package restarts the daemon, and nothing moves. A client asks for the page every 5 ms: no request is lost, also while the
 new release's daemon is killed again and again. The service network tells whether the address is ever on two hosts.
 The log of a script agent, Apache's unit and the BMCs show that nothing was started, stopped, demoted or fenced.
 
-The upgrade commands are read from docs/upgrading.md.
-This module and nightly/upgrade_from_fourth.py upgrade from 0.4.0, nightly/upgrade_from_third.py from 0.3.0,
-nightly/upgrade_from_second.py from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0.
-They skip if --released lacks the packages.
+The commands are read from docs/upgrading.md.
 """
 
 import contextlib
 import glob
 import os
-import platform
 import re
 import shutil
 import time
@@ -26,15 +20,14 @@ import pytest
 from harness.events import wait_for_answer
 from harness.managed_cluster import ACTION_LOG, read_lines
 from harness.manual import typed_lines
+from harness.releases import PREVIOUS_RELEASE, running_version
 from harness.remote_cluster import TOOLS
 from harness.running import AGENT_SOURCES
 from harness.writers import Writers
 
 PAGE = "docs/upgrading.md"
 VIP = "192.168.56.10"
-FIRST_RELEASE = "0.1.0"
-PREVIOUS_RELEASE = "0.4.0"
-KILLS = 5  # of the daemon, on a cluster whose services stayed
+KILLS = 5  # of the daemon
 AGENT = "/usr/lib/x86_64-linux-gnu/mainstay/agents/hello.so"
 
 
@@ -54,20 +47,17 @@ def started(resource, node):
 
 
 class Upgrade:
-    """`release`: the earlier one. `moving`: the services leave a host whose daemon is restarted."""
+    """`old` and `new` are the paths of the main package."""
 
-    def __init__(self, lab, admin, new, release, moving):
-        self.lab, self.admin, self.new, self.release, self.moving = lab, admin, new, release, moving
-        self.from_first = release == FIRST_RELEASE
-        self.in_maintenance = self.from_first and not moving
+    def __init__(self, lab, admin, old, new):
+        self.lab, self.admin, self.old, self.new = lab, admin, old, new
         self.nodes = list(lab.hosts)
         self.online = rf"\* Online: \[ {' '.join(self.nodes)} \]"
         self.changes = []
         self.check, self.back_up, self.install, self.status = typed_lines(PAGE, "Rolling upgrade")
-        self.save_cib, self.restart = typed_lines(PAGE, "Upgrading from 0.1.0")
+        [self.downgrade] = typed_lines(PAGE, f"Going back to {PREVIOUS_RELEASE}")
         self.last = None  # the host that is upgraded last
         self.old_actions = []  # the result of actions() before the upgrade
-        self.moved = ()  # from when to when the services moved
 
     def tell(self, active_first=False, with_writers=False):
         """By default, the node that serves the page and has the promoted instance is upgraded last.
@@ -76,22 +66,15 @@ class Upgrade:
         self.start_the_old_cluster()
         self.prepare(self.nodes[0])
         begin, self.old_actions = time.monotonic(), self.actions()
-        if self.in_maintenance:
-            self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=true")
         active = self.lab.owners.wait_single()
         order = sorted(self.nodes, key=lambda name: name == active, reverse=active_first)
         self.last = order[-1]
         with self.writing() if with_writers else contextlib.nullcontext():
-            for node in order:
-                restarted = time.monotonic()
+            for node in order[:-1]:
                 self.upgrade(node)
-                if self.moving and node == active:
-                    self.moved = (restarted, time.monotonic())
-        if self.in_maintenance:
-            self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=false")
-        if self.from_first:
-            self.admin.configure_fencing(self.nodes)
-            self.admin.type(active, "mainstay property set stonith-enabled=true")
+            self.go_back(order[0])
+            for node in (order[0], self.last):
+                self.upgrade(node)
         self.check_the_way(begin, active)
         self.nothing_was_restarted(active)
         self.check_the_new_cluster()
@@ -100,8 +83,7 @@ class Upgrade:
     def writing(self):
         hosts = list(self.lab.hosts.values())
         writers = Writers(hosts, "Web")
-        if self.release not in (FIRST_RELEASE, "0.2.0"):  # Their commands overwrite concurrent edits of one element.
-            writers.prepare(hosts[0])
+        writers.prepare(hosts[0])
         writers.start()
         try:
             yield
@@ -111,39 +93,31 @@ class Upgrade:
         self.admin.claim(writers.acknowledged and not lost, f"every node has the {len(writers.acknowledged)} acknowledged changes {lost}")
 
     def start_the_old_cluster(self):
-        way = "services move away from each host" if self.moving else "services stay"
-        self.admin.chapter(f"{len(self.nodes)} hosts, {way}: {self.release} runs a web server")
+        self.admin.chapter(f"{len(self.nodes)} nodes: {PREVIOUS_RELEASE} runs a web server")
         self.lab.boot_all()
         first = self.nodes[0]
-        if not self.moving:
-            self.admin.say("an agent is built against the earlier release's header")
-            self.admin.type(first, "mainstay agent new hello >log && cmake -S hello -B hello/build >>log && cmake --build hello/build >>log"
-                                   " && cmake --install hello/build")
-            for node in self.nodes[1:]:
-                self.admin.type(first, f"scp -q {AGENT} {node}:{AGENT}")
+        self.admin.say("an agent is built against the previous release's header")
+        self.admin.type(first, "mainstay agent new hello >log && cmake -S hello -B hello/build >>log && cmake --build hello/build >>log"
+                               " && cmake --install hello/build")
+        for node in self.nodes[1:]:
+            self.admin.type(first, f"scp -q {AGENT} {node}:{AGENT}")
         self.admin.type(first, f"mainstay cluster setup testcluster {' '.join(self.nodes)}")
         self.admin.type(first, "mainstay cluster start --all")
         for node in self.nodes:
             self.admin.type_until(node, "mainstay status", expect=(self.online, "with quorum"))
-        if self.from_first:
-            self.admin.type(first, "mainstay property set stonith-enabled=false")
-        else:
-            self.admin.configure_fencing(self.nodes)
+        self.admin.configure_fencing(self.nodes)
         self.admin.type(first, f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 "
                                "op monitor interval=2s meta resource-stickiness=100")
         self.admin.type(first, "mainstay resource create Web systemd:apache2 op monitor interval=2s")
         self.admin.type(first, "mainstay constraint colocation add Web with VIP INFINITY")
         self.admin.type(first, "mainstay constraint order VIP then Web")
-        if not self.moving:
-            self.admin.type(first, "mainstay resource create Own ocf:local:hello op monitor interval=1s")
-            self.start_script_resources(first)
+        self.admin.type(first, "mainstay resource create Own ocf:local:hello op monitor interval=1s")
+        self.start_script_resources(first)
         begin = time.monotonic()
         self.lab.client.start(VIP)
         self.lab.owners.start(VIP)
         self.lab.client.wait_answer(begin)
-        active = self.settled(first)
-        if not self.from_first:
-            self.start_promotable_clone(active)
+        self.start_promotable_clone(self.settled(first))
 
     def start_script_resources(self, node):
         """Their agent logs each action that changes a role."""
@@ -166,8 +140,6 @@ class Upgrade:
                 for line in read_lines(host.root + ACTION_LOG) + host.run(unit).out.splitlines()]
 
     def nothing_was_restarted(self, node):
-        if self.moving:
-            return
         self.admin.type_until(node, f"{TOOLS}/crm_resource --wait")
         actions = self.actions()
         self.admin.claim(any(action.startswith("Script start") for action in actions) and actions == self.old_actions,
@@ -175,10 +147,7 @@ class Upgrade:
 
     def prepare(self, node):
         self.admin.type_until(node, self.check, expect=r"Online: \[|: online", reject="OFFLINE")
-        if self.from_first:
-            self.admin.type(node, f"{self.save_cib} && cat before-upgrade.xml", expect='id="VIP"')
-        else:
-            self.admin.type(node, f"{self.back_up} && tar tf before-upgrade.tar.bz2", expect=r"cib\.xml")
+        self.admin.type(node, f"{self.back_up} && tar tf before-upgrade.tar.bz2", expect=r"cib\.xml")
 
     def settled(self, node):
         """The address and the web server run on one host, which is returned."""
@@ -187,36 +156,30 @@ class Upgrade:
         wait(node, "mainstay status", expect=(self.online, started("VIP", active), started("Web", active)))
         return active
 
-    def upgrade(self, node):
-        self.admin.chapter(f"{node}: the new package, then a restart of its daemon")
+    def replace_package(self, node, deb, command, **version):
+        """`version` has the checks of the running daemon's version."""
         host = self.lab.hosts[node]
-        shutil.copy(self.new, f"{host.root}/root/")
-        before = host.run("systemctl show mainstayd -p MainPID --value").out
-        has_metrics = host.run("systemctl enable --now mainstay-metrics.socket", check=False).code == 0
-        self.admin.type(node, self.install, timeout=300)
-        if self.from_first:
-            self.restart_first_release(node, before)
-        wait_for_answer(host, "systemctl show mainstayd -p MainPID --value", lambda answer: answer.out not in ("0\n", before))
+        host.run("rm -f mainstay_*.deb")
+        shutil.copy(deb, f"{host.root}/root/")
+        self.admin.type(node, f"yes | {command}", timeout=300)
+        self.admin.type_until(node, running_version(), **version)
         for name in self.nodes:
             self.admin.type_until(name, self.status, expect=(self.online, "with quorum"))
-        if node != self.last:
-            self.admin.type(node, "mainstay status", expect=rf"different versions.*{self.last} runs {re.escape(self.release)}\b")
-        if node != self.last and not self.from_first:  # 0.1.0 does not report its version.
-            self.admin.type_until(node, "mainstay status", expect=r"(?s)(\S+) runs ([\d.]+\d)\b.*Current DC: \1 \(version \2\)")
-        if has_metrics:  # The socket was opened with the unit file of the earlier release.
-            self.admin.type(node, "curl -sS --fail localhost:9664/metrics | grep ^mainstay_synced", expect=" 1$")
         self.change(node)
         self.settled(node)
 
-    def restart_first_release(self, node, pid):
-        self.admin.claim(self.lab.hosts[node].run("systemctl show mainstayd -p MainPID --value").out == pid,
-                         "the daemon of the earlier release runs on beside the new package")
-        self.change(node)
-        self.admin.say("and runs the new package's programs:")
-        resource = f"Dummy{len(self.changes)}"
-        self.admin.type(node, f"mainstay resource create {resource} ocf:heartbeat:Dummy --wait")
-        self.admin.type(node, "mainstay status", expect=resource, reject="Failed Resource Actions")
-        self.admin.type(node, self.restart)
+    def upgrade(self, node):
+        self.admin.chapter(f"{node} is upgraded")
+        self.admin.type(node, "systemctl enable --now mainstay-metrics.socket")  # It is opened with the previous release's unit file.
+        self.replace_package(node, self.new, self.install, reject=PREVIOUS_RELEASE)
+        if node != self.last:
+            self.admin.type(node, "mainstay status", expect=rf"different versions.*{self.last} runs {re.escape(PREVIOUS_RELEASE)}\b")
+            self.admin.type_until(node, "mainstay status", expect=r"(?s)(\S+) runs ([\d.]+\d)\b.*Current DC: \1 \(version \2\)")
+        self.admin.type(node, "curl -sS --fail localhost:9664/metrics | grep ^mainstay_synced", expect=" 1$")
+
+    def go_back(self, node):
+        self.admin.chapter(f"{node} goes back to {PREVIOUS_RELEASE}")
+        self.replace_package(node, self.old, self.downgrade, expect=PREVIOUS_RELEASE)
 
     def change(self, node):
         """An accepted change of the configuration, to be found at the end."""
@@ -230,22 +193,12 @@ class Upgrade:
         gap = self.lab.client.longest_gap(begin)
         self.admin.say(f"downtime: {gap * 1000:.0f} ms")
         served = [host for _, host in self.lab.client.answers(begin)]
-        moves = sum(old != new for old, new in zip(served, served[1:]))
-        if self.moving:
-            self.admin.claim(moves == 1, f"the page moved once, when its host was upgraded ({moves})")
-        else:
-            self.admin.claim(set(served) == {active}, "the page came from the same host all the time")
+        self.admin.claim(set(served) == {active}, "the page came from the same host all the time")
         self.nothing_was_lost(begin)
 
     def nothing_was_lost(self, begin):
-        """But while the services moved."""
-        lost = self.lab.client.lost(begin)
-        planned = [entry for entry in lost if self.moved and self.moved[0] <= entry[0] <= self.moved[1]]
-        for (when, why), count in summed(planned):
-            self.admin.say(f"lost in the planned move, at {when - begin:.2f} s: {count} requests: {why}")
-        others = [entry for entry in lost if entry not in planned]
-        named = "; ".join(f"{count} at {when - begin:.2f} s: {why}" for (when, why), count in summed(others))
-        self.admin.claim(not others, f"no other request was lost {named}" if planned else f"no request was lost {named}")
+        lost = "; ".join(f"{count} at {when - begin:.2f} s: {why}" for (when, why), count in summed(self.lab.client.lost(begin)))
+        self.admin.claim(not lost, f"no request was lost {lost}")
 
     def check_the_new_cluster(self):
         self.admin.chapter("The upgraded cluster")
@@ -253,9 +206,9 @@ class Upgrade:
         self.configuration_is_whole()
         self.admin.type(active, "mainstay status", reject="different versions")
         self.admin.claim(not self.lab.bmcs.switched, "no node was fenced")
-        self.admin.say("it speaks the new level: what a killed daemon ran is left alone until it is back")
+        self.admin.say("the resources of a killed daemon keep running")
         begin = time.monotonic()
-        for _ in range(1 if self.moving else KILLS):
+        for _ in range(KILLS):
             self.kill_daemon(active)
         self.admin.claim({name for _, name in self.lab.client.answers(begin)} == {active}, "the page came from there all the time")
         self.admin.claim(not self.lab.owners.doubles(begin), "and from there only")
@@ -267,8 +220,7 @@ class Upgrade:
         self.admin.type(active, "mainstay cluster stop --all")
         self.admin.type(active, "mainstay cluster start --all")
         self.settled(active)
-        if not self.moving:
-            self.admin.type_until(active, "mainstay status", expect=r"Own\s+\(ocf:local:hello\):\s+Started", reject="Failed Resource")
+        self.admin.type_until(active, "mainstay status", expect=r"Own\s+\(ocf:local:hello\):\s+Started", reject="Failed Resource")
         self.configuration_is_whole()
 
     def restart_with_attributes(self, active):
@@ -305,20 +257,7 @@ class Upgrade:
                              f"{node} kept no configuration aside")
 
 
-def released_debs(directory):
-    debs = glob.glob(f"{directory}/mainstay_*.deb") + glob.glob(f"{directory}/libmainstay-dev_*.deb")
-    if not debs:
-        pytest.skip(f"no packages of an earlier release in {directory}")
-    if platform.freedesktop_os_release().get("VERSION_CODENAME") != "bookworm":
-        pytest.skip("the packages of earlier releases require the libraries of Debian 12")
-    return debs
-
-
-@pytest.fixture
-def debs(pytestconfig):
-    return released_debs(f"{pytestconfig.option.released}/{PREVIOUS_RELEASE}")
-
-
+@pytest.mark.hosts(debs=["mainstay", "libmainstay-dev"], release=PREVIOUS_RELEASE)
 @pytest.mark.parametrize("node_count", [2, 3])
-def test_upgrade(lab, admin, package):
-    Upgrade(lab, admin, package, PREVIOUS_RELEASE, moving=False).tell()
+def test_upgrade(lab, admin, debs, package):
+    Upgrade(lab, admin, debs[0], package).tell()
