@@ -13,7 +13,6 @@ import unittest
 import unittest.mock
 
 BUILD = None
-RELEASED = pathlib.Path(__file__).resolve().parents[3] / "shared/released"
 
 
 class Agents(unittest.TestCase):
@@ -57,16 +56,16 @@ class Agents(unittest.TestCase):
                 with self.subTest(plugin):
                     self.assertEqual(self.failed(f"{BUILD}/lib/mainstay/agents/{plugin}.so", *parameters), {})
 
-    def test_plugins_that_were_built_against_released_headers_pass(self):
-        for version in ("0.1.0", "0.2.0", "0.3.0", "0.4.0"):
-            packages = list(RELEASED.glob(f"**/mainstay_{version}_*.deb"))
-            if not packages:
-                self.skipTest(f"{RELEASED} has no package of {version}")
-            with self.subTest(version), tempfile.TemporaryDirectory() as directory:
-                subprocess.run(["dpkg-deb", "--extract", packages[0], directory], check=True)
-                [plugin] = pathlib.Path(directory).glob("**/agents/dummy.so")
-                code, report = self.run_test(str(plugin))
-                self.assertEqual((code, report["failed"], report["native"]), (0, 0, True))
+    def test_a_plugin_of_the_previous_release_passes(self):
+        data = subprocess.run([pathlib.Path(__file__).resolve().parents[1] / "data-directory"], capture_output=True, text=True, check=True)
+        packages = list(pathlib.Path(data.stdout.strip(), "released/0.5.0").glob("mainstay_*.deb"))
+        if not packages:
+            self.skipTest("the test data has no package of 0.5.0")
+        with tempfile.TemporaryDirectory() as directory:
+            subprocess.run(["dpkg-deb", "--extract", packages[0], directory], check=True)
+            [plugin] = pathlib.Path(directory).glob("**/agents/dummy.so")
+            code, report = self.run_test(str(plugin))
+            self.assertEqual((code, report["failed"], report["native"]), (0, 0, True))
 
     def test_each_broken_rule_is_found(self):
         self.assertEqual(self.ill_mannered("none"), {})

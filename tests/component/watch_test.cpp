@@ -141,16 +141,19 @@ TEST_F(Watching, OfAnAgentThatDoesNotListenHindersNobody) {
   run_until([&] { return std::count(hints_.begin(), hints_.end(), "other") > 0; });
 }
 
-TEST_F(Watching, IsNotAskedOfAPluginThatWasBuiltBeforeThereWasWatching) {
-  model::ActionRequest wanted = request("ocf:test:OldHeader", "old", "monitor");
-  wanted.interval = Duration(10'000);
-  const auto outcome = perform(wanted);
-  EXPECT_EQ(outcome.exit_code, 0);
-  EXPECT_EQ(outcome.exit_reason, "told by an old plugin");
-  EXPECT_FALSE(outcome.watched);
-  model::ActionRequest failing = request("ocf:test:OldHeader", "old", "start");
-  failing.parameters["rc"] = "6";
-  EXPECT_EQ(perform(failing).exit_code, 6);
+TEST_F(Watching, IsNotAskedOfAnOlderPluginThatLacksIt) {
+  for (const std::string resource : {"OldHeader", "ShortTable"}) {
+    const std::string agent = "ocf:test:" + resource;
+    model::ActionRequest wanted = request(agent, resource, "monitor");
+    wanted.interval = Duration(10'000);
+    const auto outcome = perform(wanted);
+    EXPECT_EQ(outcome.exit_code, 0) << agent;
+    EXPECT_EQ(outcome.exit_reason, "told by an old plugin");
+    EXPECT_FALSE(outcome.watched);
+    model::ActionRequest failing = request(agent, resource, "start");
+    failing.parameters["rc"] = "6";
+    EXPECT_EQ(perform(failing).exit_code, 6) << agent;
+  }
 }
 
 class WatchingNetwork : public Watching {

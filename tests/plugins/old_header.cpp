@@ -1,15 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-// ocf:test:OldHeader: built against the header of the first release. What it does not know must not
-// matter. Answers a monitor with success and everything else with the value of its parameter.
+// ocf:test:OldHeader: built against the header of 0.5.0. Answers a monitor with success and
+// everything else with the value of its parameter. As ocf:test:ShortTable, its table ends before
+// `watch`, so the host must not read that field.
+#include <cstddef>
 #include <cstdlib>
 #include <cstring>
 
-#include "tests/plugins/abi_of_first_release.h"
+#include "tests/plugins/abi_of_previous_release.h"
+
+#ifndef MAINSTAY_SHORT_TABLE
+#define MAINSTAY_SHORT_TABLE false
+#endif
 
 namespace {
 
-using first_release::ActionInput;
-using first_release::ActionOutput;
+using previous_release::ActionInput;
+using previous_release::ActionOutput;
+using previous_release::Plugin;
 
 int g_object = 0;
 
@@ -29,29 +36,41 @@ void run(void*, const ActionInput* input, ActionOutput* output) {
   std::strncpy(output->reason, "told by an old plugin", output->reason_capacity - 1);
 }
 
-constexpr first_release::Parameter kParameters[] = {
-    {"rc", "Exit code", "", "0", nullptr, 1, false, false, false},
+void* watch(void*, const ActionInput*, const previous_release::WatchInput*, ActionOutput*) {
+  std::abort();
+}
+void unwatch(void*) {}
+
+constexpr previous_release::Parameter kParameters[] = {
+    {"rc", "Exit code", "", "0", nullptr, 1, false, false, false, nullptr, false},
 };
-constexpr first_release::Action kActions[] = {{"monitor", 20'000, 10'000, 0, nullptr}};
+constexpr previous_release::Action kActions[] = {
+    {"monitor", 20'000, 10'000, 0, nullptr, nullptr, nullptr, false}};
+
+constexpr Plugin table(bool is_short) {
+  Plugin plugin{};
+  plugin.abi_version = 1;
+  plugin.size = is_short ? offsetof(Plugin, watch) : sizeof(Plugin);
+  plugin.standard = "ocf";
+  plugin.provider = "test";
+  plugin.type = is_short ? "ShortTable" : "OldHeader";
+  plugin.version = "1";
+  plugin.shortdesc = plugin.longdesc = "";
+  plugin.parameters = kParameters;
+  plugin.parameter_count = 1;
+  plugin.parameter_size = sizeof(previous_release::Parameter);
+  plugin.actions = kActions;
+  plugin.action_count = 1;
+  plugin.action_size = sizeof(previous_release::Action);
+  plugin.create = create;
+  plugin.destroy = destroy;
+  plugin.run = run;
+  plugin.watch = is_short ? watch : nullptr;
+  plugin.unwatch = is_short ? unwatch : nullptr;
+  return plugin;
+}
 
 }  // namespace
 
-extern "C" __attribute__((visibility("default"))) const first_release::Plugin mainstay_agent_plugin;
-const first_release::Plugin mainstay_agent_plugin = {1,
-                                                     sizeof(first_release::Plugin),
-                                                     "ocf",
-                                                     "test",
-                                                     "OldHeader",
-                                                     "1",
-                                                     "",
-                                                     "",
-                                                     kParameters,
-                                                     1,
-                                                     sizeof(first_release::Parameter),
-                                                     kActions,
-                                                     1,
-                                                     sizeof(first_release::Action),
-                                                     create,
-                                                     destroy,
-                                                     run,
-                                                     nullptr};
+extern "C" __attribute__((visibility("default"))) const Plugin mainstay_agent_plugin;
+const Plugin mainstay_agent_plugin = table(MAINSTAY_SHORT_TABLE);

@@ -9,7 +9,6 @@
 #include <stdexcept>
 
 #include "core/agent/agent_info.h"
-#include "tests/plugins/abi_of_first_release.h"
 
 namespace {
 
@@ -150,16 +149,27 @@ TEST(AgentCall, FindsDefectsOfATable) {
 
 /// The next element lies where a newer plugin has its added fields.
 TEST(PluginTable, TheShorterElementsOfAnOlderPluginHaveDefaults) {
-  const std::array<first_release::Parameter, 2> parameters{
-      {{"one", "", "", nullptr, nullptr, 0, false, false, false},
-       {"two", "", "", nullptr, nullptr, 0, false, false, false}}};
-  const std::array<first_release::Action, 2> actions{
-      {{"start", 1, 0, 0, nullptr}, {"stop", 1, 1, 0, nullptr}}};
+  struct ShortParameter {
+    std::array<const char*, 5> texts;
+    std::int32_t type = 0;
+    std::array<bool, 3> flags = {};
+  };
+  struct ShortAction {
+    const char* name;
+    std::int64_t timeout_ms;
+    std::int64_t interval_ms;
+    std::int32_t depth = 0;
+    const char* role = nullptr;
+  };
+  static_assert(sizeof(ShortParameter) == offsetof(mainstay::agent::Parameter, values));
+  static_assert(sizeof(ShortAction) == offsetof(Action, description));
+  const std::array<ShortParameter, 2> parameters{{{{"one", "", ""}}, {{"two", "", ""}}}};
+  const std::array<ShortAction, 2> actions{{{"start", 1, 0}, {"stop", 1, 1}}};
   mainstay::agent::abi::Plugin table = mainstay_agent_plugin;
   table.parameters = reinterpret_cast<const mainstay::agent::Parameter*>(parameters.data());
-  table.parameter_size = sizeof(first_release::Parameter);
+  table.parameter_size = sizeof(ShortParameter);
   table.actions = reinterpret_cast<const Action*>(actions.data());
-  table.action_size = sizeof(first_release::Action);
+  table.action_size = sizeof(ShortAction);
   table.parameter_count = table.action_count = 2;
   ASSERT_EQ(defect(table), "");
   const mainstay::agent::AgentInfo info = mainstay::agent::describe(table);
