@@ -125,7 +125,7 @@ class GateProcess:
                               text=True).stdout
 
     def wait_for_plugin_builds(self):
-        """The daemon publishes them after a delay. A release without `agent list` prints nothing, so it is not awaited."""
+        """The daemon publishes them after a delay."""
         deadline = time.monotonic() + 60
         command = [self.program("mainstay"), "agent", "list", "--json"]
         while subprocess.run(command, env=self.environment, check=False, capture_output=True, text=True).stdout.strip() == "[]":

@@ -97,16 +97,10 @@ def metric_facts(gate):
         yield from (f"metric {name} => label {label}" for label in re.findall(r'(\w+)="(?:\\.|[^"\\])*"', labels))
 
 
-class Node(GateProcess):
-    def start_gate(self):
-        if os.path.exists(self.program("mainstay-gate")):
-            super().start_gate()
-
-
 def program_facts(build):
     """Runs the scenario with a standalone daemon. `build` has the layout of a build directory."""
     sections = scenario()
-    node = Node(build)
+    node = GateProcess(build)
     node.write("journalctl", JOURNALCTL.format(log=node.path("log")), 0o700)
     node.environment["PATH"] = node.path("") + os.pathsep + os.environ["PATH"]
     with node:
@@ -116,9 +110,8 @@ def program_facts(build):
                 if section == "daemon" and "agent list" in line:
                     node.wait_for_plugin_builds()
                 yield from command_facts(node, section, line)
-        if node.threads:
-            yield from request_facts(node, sections["requests"])
-            yield from metric_facts(node)
+        yield from request_facts(node, sections["requests"])
+        yield from metric_facts(node)
 
 
 def schema_facts(name, schema, path="."):
@@ -148,10 +141,7 @@ def source_facts(root):
     """What no single run can show. api_reference_test.py compares openapi.json with the programs."""
     for path in (root / "core/metrics").glob("*.cpp"):
         yield from (f"metric {name} => exists" for name in re.findall(r'"((?:mainstay|ha_cluster)_\w+)"', path.read_text(encoding="utf-8")))
-    # The references and the event names exist since the same release.
-    if not (description := root / "docs/reference/openapi.json").exists():
-        return
-    api = json.loads(description.read_text(encoding="utf-8"))
+    api = json.loads((root / "docs/reference/openapi.json").read_text(encoding="utf-8"))
     yield from (f"route {method.upper()} {path} => exists" for path, item in api["paths"].items() for method in item)
     for name, schema in api["components"]["schemas"].items():
         yield from schema_facts(name, schema)

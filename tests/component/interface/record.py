@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Records the interface of a release in released/VERSION.txt: python3 -m interface.record VERSION COMMIT MAIN_PACKAGE.deb
 
-Run it as root in tests/component. The file omits the facts of earlier releases, so record the releases in their order."""
+Run it as root in tests/component. Then delete the file of the release before, and empty corrections.txt."""
 import ctypes
 import pathlib
 import subprocess
@@ -10,7 +10,7 @@ import sys
 import tempfile
 
 from cpp_source import ROOT
-from interface.observe import HERE, lines_of, program_facts, scenario, source_facts
+from interface.observe import HERE, program_facts, scenario, source_facts
 
 CLONE_NEWNS = 0x20000
 
@@ -40,9 +40,6 @@ def main(version, commit, package):
     for line in (line.removeprefix("! ") for lines in scenario().values() for line in lines):
         if not any(f" {line} => " in fact for fact in facts):
             print(f"not supported by {version}: {line}")
-    number = list(map(int, version.split(".")))
-    earlier = [path for path in (HERE / "released").glob("*.txt") if list(map(int, path.stem.split("."))) < number]
-    facts -= {fact for path in earlier for fact in lines_of(path)}
     (HERE / f"released/{version}.txt").write_text("".join(fact + "\n" for fact in sorted(facts)), encoding="utf-8")
 
 
