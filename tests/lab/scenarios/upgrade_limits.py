@@ -2,13 +2,12 @@
 """A node goes back to the previous release too late, and a cluster is too old for a rolling upgrade."""
 
 import os
-import re
 import time
 
 import pytest
 
 from harness.releases import PREVIOUS_RELEASE, REFUSED_RELEASE, apt_install, released_debs, running_version
-from harness.remote_cluster import FAR, RemoteCluster
+from harness.remote_cluster import ACTIONS, FAR, RemoteCluster
 
 ALL_DEBS = ["mainstay", "mainstay-agent-libvirt", "mainstay-agent-mariadb", "mainstay-agent-postgresql", "mainstay-pacemaker-compat",
             "mainstay-pcs", "mainstay-remote"]
@@ -21,10 +20,22 @@ def online(nodes):
     return rf"\* Online: \[ {' '.join(nodes)} \]"
 
 
-def role_changes(cluster):
-    """The actions of the agent `Logged` on all hosts, without probes."""
+def too_old(node):
+    return f"{node} cannot join, because its release of mainstay is too old.*Upgrade {node}"
+
+
+def role_changes(cluster, resource=""):
+    """The starts and stops of the agent `Logged` on all hosts."""
     return [f"{line} on {name}" for name, host in cluster.lab.hosts.items()
-            for line in host.run("grep -sv '^monitor\\|^validate' /var/log/actions", check=False).out.splitlines()]
+            for line in host.run(f"grep -sE '^(start|stop) {resource}' {ACTIONS}", check=False).out.splitlines()]
+
+
+def assert_nothing_happens(cluster, before, resource="", seconds=5 * LOST_DAEMON_TIMEOUT_S):
+    """No event shows that a fencing does not happen, so this waits beyond lost-daemon-timeout and dc-deadtime."""
+    time.sleep(seconds)
+    cluster.claim(not cluster.lab.bmcs.switched, "no node was fenced")
+    now = role_changes(cluster, resource)
+    cluster.claim(before and now == before, f"no resource was started or stopped: {now}")
 
 
 def create_resource_on_each(cluster, nodes):
@@ -55,13 +66,10 @@ def test_node_goes_back_after_the_upgrade(lab, debs, pytestconfig):
     def assert_excluded_without_harm():
         before = role_changes(cluster)
         cluster.type_until(late, running_version(), expect=PREVIOUS_RELEASE)
-        named = {"expect": (rf"{late}.*(release|{re.escape(PREVIOUS_RELEASE)}).*[Uu]pgrade", online(others))}
-        cluster.type_until(cluster.shell, "mainstay status", **named)
-        time.sleep(3 * LOST_DAEMON_TIMEOUT_S)  # No event shows that a fencing does not happen.
-        cluster.cli("status", **named)
+        cluster.type_until(cluster.shell, "mainstay status", expect=(too_old(late), online(others)))
+        assert_nothing_happens(cluster, before)
+        cluster.cli("status", expect=(too_old(late), online(others)))
         cluster.type(late, "timeout 10 mainstay status", code=None, reject=online(cluster.nodes))
-        cluster.claim(not lab.bmcs.switched, "no node was fenced")
-        cluster.claim(role_changes(cluster) == before, "no resource was started or stopped")
 
     def upgrade_again():
         cluster.type(late, apt_install(lab.hosts[late], debs), timeout=300)
