@@ -55,7 +55,7 @@ mainstay_tests_of(core/api TESTS unit_api component_gate "component_page_.*")
 mainstay_tests_of(core/base TESTS unit_base)
 mainstay_tests_of(core/cib TESTS unit_cib golden_scheduler simulation_options)
 mainstay_tests_of(core/cib_edit TESTS unit_cib_edit unit_cli)
-mainstay_tests_of(core/cib_store TESTS unit_cib_store simulation_store_crash)
+mainstay_tests_of(core/cib_store TESTS unit_cib_store simulation_store_crash component_stored_data)
 mainstay_tests_of(core/cli core/client core/hosts core/agent_kit core/procedures core/commands core/crm_tools
   TESTS unit_cli component_daemon component_crm_mon component_crm_tools component_agent_conformance)
 mainstay_tests_of(core/forecast core/history core/operations TESTS unit_report unit_cli)

@@ -55,6 +55,8 @@ add_test(NAME component_remote_daemon
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/remote_daemon_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_durable_writes
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/durable_writes_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
+add_test(NAME component_stored_data
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_data_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 add_test(NAME component_corosync_conf
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/corosync_conf_test.py ${CMAKE_BINARY_DIR} BUILD_DEPENDS product)
 mainstay_long_test(night_corosync_conf WEIGHT 2 SEEDS 10 100
@@ -72,7 +74,7 @@ set_tests_properties(component_manual component_log_reference component_message_
   component_agent_reference component_placement_guide component_test_runner PROPERTIES LABELS component)
 mainstay_describe_tests(component_agent_package component_agent_conformance component_ocf_executable component_remote_daemon
   component_tutorial component_api_reference component_config_file component_durable_writes component_read_errors
-  component_corosync_conf component_redfish_certificate component_slow_bmc component_interface
+  component_corosync_conf component_redfish_certificate component_slow_bmc component_interface component_stored_data
   LABEL component TIMEOUT 600)
 # LeakSanitizer does not work under strace.
 set_tests_properties(component_durable_writes component_read_errors PROPERTIES ENVIRONMENT ASAN_OPTIONS=detect_leaks=0)

@@ -14,3 +14,4 @@ mainstay_test(unit_plugins_ping LABEL unit SOURCES ping_test.cpp DEPENDS mainsta
 mainstay_test(unit_plugins_node_facts LABEL unit SOURCES node_facts_test.cpp DEPENDS mainstay_health mainstay_sysinfo)
 mainstay_test(unit_plugins_postgresql LABEL unit SOURCES postgresql_data_test.cpp postgresql_text_test.cpp
   synchronous_set_runs_test.cpp synchronous_set_test.cpp DEPENDS mainstay_postgresql)
+target_compile_definitions(unit_plugins_postgresql PRIVATE MAINSTAY_STORED_DATA="${CMAKE_SOURCE_DIR}/tests/component/stored_data")

@@ -2,6 +2,8 @@
 // The texts that the PostgreSQL agent stores, sends and writes into the configuration.
 #include <gtest/gtest.h>
 
+#include <fstream>
+
 #include "plugins/postgresql/configuration_text.h"
 #include "plugins/postgresql/facts.h"
 
@@ -20,6 +22,14 @@ TEST(StoredFacts, Record) {
   EXPECT_EQ(decode_database(text + " later=1"), database);
   EXPECT_EQ(decode_database("postgresql-record-1 primary=a"), std::nullopt);
   EXPECT_EQ(decode_database("postgresql-record-2" + text.substr(19)), std::nullopt);
+}
+
+TEST(StoredFacts, NoteThatAReleaseHasWritten) {
+  std::string text;
+  ASSERT_TRUE(std::getline(std::ifstream(MAINSTAY_STORED_DATA "/0.5.0/postgresql-note"), text));
+  const auto note = decode_note(text);
+  ASSERT_TRUE(note);
+  EXPECT_EQ(encode(*note), text);
 }
 
 TEST(StoredFacts, Report) {

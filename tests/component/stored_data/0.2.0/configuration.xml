@@ -1,0 +1,93 @@
+<configuration>
+  <crm_config>
+    <cluster_property_set id="cib-bootstrap-options">
+      <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>
+      <nvpair id="cib-bootstrap-options-maintenance-mode" name="maintenance-mode" value="true"/>
+    </cluster_property_set>
+  </crm_config>
+  <nodes>
+    <node id="1" uname="node1"/>
+    <node id="2" uname="node2">
+      <instance_attributes id="nodes-2">
+        <nvpair id="nodes-2-rack" name="rack" value="2"/>
+      </instance_attributes>
+    </node>
+  </nodes>
+  <resources>
+    <primitive id="Daemon" class="ocf" type="Daemon" provider="lab">
+      <instance_attributes id="Daemon-instance_attributes">
+        <nvpair id="Daemon-instance_attributes-colour" name="colour" value="blue"/>
+        <nvpair id="Daemon-instance_attributes-password" name="password" value="lrm://"/>
+      </instance_attributes>
+      <meta_attributes id="Daemon-meta_attributes">
+        <nvpair id="Daemon-meta_attributes-note" name="note" value="Größe"/>
+      </meta_attributes>
+      <operations>
+        <op name="monitor" interval="5s" id="Daemon-monitor-interval-5s"/>
+        <op name="start" interval="0s" timeout="20s" id="Daemon-start-interval-0s"/>
+        <op name="stop" interval="0s" timeout="20s" id="Daemon-stop-interval-0s"/>
+      </operations>
+    </primitive>
+    <group id="Site">
+      <primitive id="First" class="ocf" type="Dummy" provider="heartbeat">
+        <operations>
+          <op name="migrate_from" interval="0s" timeout="20s" id="First-migrate_from-interval-0s"/>
+          <op name="migrate_to" interval="0s" timeout="20s" id="First-migrate_to-interval-0s"/>
+          <op name="monitor" interval="10s" timeout="20s" id="First-monitor-interval-10s"/>
+          <op name="reload" interval="0s" timeout="20s" id="First-reload-interval-0s"/>
+          <op name="reload-agent" interval="0s" timeout="20s" id="First-reload-agent-interval-0s"/>
+          <op name="start" interval="0s" timeout="20s" id="First-start-interval-0s"/>
+          <op name="stop" interval="0s" timeout="20s" id="First-stop-interval-0s"/>
+        </operations>
+      </primitive>
+      <primitive id="Second" class="ocf" type="Dummy" provider="heartbeat">
+        <operations>
+          <op name="migrate_from" interval="0s" timeout="20s" id="Second-migrate_from-interval-0s"/>
+          <op name="migrate_to" interval="0s" timeout="20s" id="Second-migrate_to-interval-0s"/>
+          <op name="monitor" interval="10s" timeout="20s" id="Second-monitor-interval-10s"/>
+          <op name="reload" interval="0s" timeout="20s" id="Second-reload-interval-0s"/>
+          <op name="reload-agent" interval="0s" timeout="20s" id="Second-reload-agent-interval-0s"/>
+          <op name="start" interval="0s" timeout="20s" id="Second-start-interval-0s"/>
+          <op name="stop" interval="0s" timeout="20s" id="Second-stop-interval-0s"/>
+        </operations>
+      </primitive>
+    </group>
+    <clone id="Copies-clone">
+      <primitive id="Copies" class="ocf" type="Dummy" provider="heartbeat">
+        <operations>
+          <op name="migrate_from" interval="0s" timeout="20s" id="Copies-migrate_from-interval-0s"/>
+          <op name="migrate_to" interval="0s" timeout="20s" id="Copies-migrate_to-interval-0s"/>
+          <op name="monitor" interval="10s" timeout="20s" id="Copies-monitor-interval-10s"/>
+          <op name="reload" interval="0s" timeout="20s" id="Copies-reload-interval-0s"/>
+          <op name="reload-agent" interval="0s" timeout="20s" id="Copies-reload-agent-interval-0s"/>
+          <op name="start" interval="0s" timeout="20s" id="Copies-start-interval-0s"/>
+          <op name="stop" interval="0s" timeout="20s" id="Copies-stop-interval-0s"/>
+        </operations>
+      </primitive>
+    </clone>
+  </resources>
+  <constraints>
+    <rsc_location id="location-Daemon-node1-INFINITY" rsc="Daemon" node="node1" score="INFINITY"/>
+    <rsc_order id="order-First-Daemon-Optional" first="First" then="Daemon" first-action="start" then-action="start" kind="Optional"/>
+    <rsc_colocation id="colocation-Site-Copies-clone-10" rsc="Site" with-rsc="Copies-clone" score="10"/>
+  </constraints>
+  <rsc_defaults>
+    <meta_attributes id="rsc_defaults-meta_attributes">
+      <nvpair id="rsc_defaults-meta_attributes-resource-stickiness" name="resource-stickiness" value="7"/>
+    </meta_attributes>
+  </rsc_defaults>
+  <tags>
+    <tag id="Both">
+      <obj_ref id="First"/>
+      <obj_ref id="Second"/>
+    </tag>
+  </tags>
+  <acls>
+    <acl_role id="reader">
+      <acl_permission id="reader-read" kind="read" xpath="/cib"/>
+    </acl_role>
+  </acls>
+  <alerts>
+    <alert id="log" path="/bin/true"/>
+  </alerts>
+</configuration>
