@@ -13,6 +13,7 @@
 #include "core/base/format.h"
 #include "core/base/time.h"
 #include "core/cib/duration.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/model/operation_codes.h"
 
@@ -110,17 +111,14 @@ struct Settings {
   std::string format = kUsualFormat;
   Variables own;
 
-  void read(const pugi::xml_node& from) {
-    for (const pugi::xml_node& pair : from.child("instance_attributes").children("nvpair")) {
-      const std::string name = pair.attribute("name").value();
+  void read(const cib::Settings& configured, const pugi::xml_node& from) {
+    for (const auto& [name, value] : configured.values_of(from, "instance_attributes")) {
       if (!name.empty() && !name.contains('=')) {
-        own[name] = pair.attribute("value").value();
+        own[name] = value;
       }
     }
-    for (const pugi::xml_node& set : from.children("meta_attributes")) {
-      for (const pugi::xml_node& pair : set.children("nvpair")) {
-        read_meta(pair.attribute("name").value(), pair.attribute("value").value());
-      }
+    for (const auto& [name, value] : configured.values_of(from, "meta_attributes")) {
+      read_meta(name, value);
     }
   }
 
@@ -200,6 +198,7 @@ std::vector<Call> calls_for(const cib::Document& cib, const model::ClusterEvent&
     return {};
   }
   const Message message = std::visit([](const auto& what) { return message_of(what); }, event);
+  const cib::Settings configured(cib);
   std::vector<Call> calls;
   const auto add = [&](const pugi::xml_node& alert, const Settings& settings,
                        const char* recipient) {
@@ -211,7 +210,7 @@ std::vector<Call> calls_for(const cib::Document& cib, const model::ClusterEvent&
   };
   for (const pugi::xml_node& alert : alerts.children("alert")) {
     Settings settings;
-    settings.read(alert);
+    settings.read(configured, alert);
     if (!settings.enabled || !is_selected(alert, message)) {
       continue;
     }
@@ -220,7 +219,7 @@ std::vector<Call> calls_for(const cib::Document& cib, const model::ClusterEvent&
     }
     for (const pugi::xml_node& recipient : alert.children("recipient")) {
       Settings its = settings;
-      its.read(recipient);
+      its.read(configured, recipient);
       if (its.enabled) {
         add(alert, its, recipient.attribute("value").value());
       }

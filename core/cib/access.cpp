@@ -12,9 +12,11 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/cib/redaction.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/model/healing_step.h"
 
@@ -158,8 +160,7 @@ bool is_history(const pugi::xml_node& node) {
   const std::string_view name = value(node, "name");
   return tag == "lrm_resource" || tag == "lrm_rsc_op" ||
          (tag == "nvpair" &&
-          (name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
-           name.starts_with(model::kHealingPrefix)) &&
+          (is_failure_attribute(name) || name.starts_with(model::kHealingPrefix)) &&
           std::string_view(node.parent().parent().name()) == "transient_attributes");
 }
 
@@ -375,7 +376,7 @@ Status judge(const Document& document, const User& user, Make make, bool protect
 }  // namespace
 
 bool is_restricted(const Document& document, const User& user) {
-  return !user.privileged && parse_boolean(cluster_option(document, "enable-acl")).value_or(false);
+  return !user.privileged && Settings(document).cluster().enable_acl;
 }
 
 Status may_apply(const Document& document, const Change& change, const User& user) {

@@ -63,6 +63,7 @@ bool is_newer(const Version& a, const Version& b) {
 
 Status Document::apply(const Change& change, const Origin& origin, WallTime now) {
   const Version before = version();
+  settings_.reset();
   tree().attributes.clear();
   Transaction transaction(tree().xml);
   if (Status done = perform_all(transaction, change); !done) {
@@ -124,6 +125,7 @@ Status Document::replace_configuration(const Document& replacement, const Origin
   if (const std::vector<std::string> errors = errors_of(replacement); !errors.empty()) {
     return refusal(errors);
   }
+  settings_.reset();
   Transaction transaction(tree().xml);
   transaction.replace_children(tree().configuration(), replacement.tree().configuration());
   Attributes attributes = origin_attributes(origin, now);

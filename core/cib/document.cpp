@@ -6,9 +6,11 @@
 #include <charconv>
 #include <cstdlib>
 #include <iterator>
+#include <set>
 
 #include "core/base/check.h"
 #include "core/base/format.h"
+#include "core/cib/attribute_sets.h"
 #include "core/cib/digest.h"
 #include "core/cib/parse.h"
 #include "core/cib/print.h"
@@ -49,6 +51,22 @@ pugi::xml_node append_without_children(pugi::xml_node parent, const pugi::xml_no
   return copy;
 }
 
+/// Appends to `outline` the elements of `whole` that an id-ref in it names. The walk also reaches
+/// those copies.
+void add_referenced(pugi::xml_node outline, const pugi::xml_node& whole) {
+  const References ids(whole);
+  std::set<pugi::xml_node> added;
+  for (pugi::xml_node part = outline.first_child(); part; part = part.next_sibling()) {
+    part.find_node([&](const pugi::xml_node& each) {
+      if (const pugi::xml_node target = ids.resolve(each);
+          target != each && added.insert(target).second) {
+        outline.append_child("referenced").append_copy(target);
+      }
+      return false;
+    });
+  }
+}
+
 std::shared_ptr<const Document::Tree> make_outline(const Document::Tree& whole) {
   auto outline = std::make_shared<Document::Tree>();
   pugi::xml_node cib = append_without_children(outline->xml.root(), whole.cib());
@@ -56,6 +74,7 @@ std::shared_ptr<const Document::Tree> make_outline(const Document::Tree& whole) 
   for (const char* section : {"crm_config", "nodes"}) {
     configuration.append_copy(whole.configuration().child(section));
   }
+  add_referenced(configuration, whole.configuration());
   const pugi::xml_node status = cib.append_child("status");
   for (const pugi::xml_node& state : whole.status().children("node_state")) {
     append_without_children(status, state).append_copy(state.child("transient_attributes"));
@@ -90,6 +109,7 @@ Document TreeAccess::resting_copy(const Document& document) {
   copy.resting_ = document.compact_text();
   copy.outline_ = document.is_at_rest() ? document.outline_ : make_outline(*document.tree_);
   copy.tree_.reset();
+  copy.time_ = document.time_;
   return copy;
 }
 
@@ -142,7 +162,11 @@ Document::Document() : tree_(std::make_unique<Tree>()) {
   ensure_sections(cib);
 }
 
-Document::Document(const Document& other) : resting_(other.resting_), outline_(other.outline_) {
+Document::Document(const Document& other)
+    : resting_(other.resting_),
+      outline_(other.outline_),
+      time_(other.time_),
+      settings_(other.settings_) {
   if (!other.is_at_rest()) {
     tree_ = std::make_unique<Tree>();
     tree_->xml.reset(other.tree_->xml);
@@ -208,6 +232,7 @@ std::string Document::attribute(const std::string& name) const {
 }
 
 void Document::set_attribute(const std::string& name, const std::string& value) {
+  settings_.reset();
   mainstay::cib::set_attribute(tree().cib(), name.c_str(), value);
 }
 
@@ -259,6 +284,7 @@ pugi::xml_node Document::root() const {
 }
 
 pugi::xml_node Document::mutable_root() {
+  settings_.reset();
   tree().forget_indexes();
   tree().forget_lines();
   return tree().cib();

@@ -62,6 +62,8 @@ struct Origin {
   std::string node;
 };
 
+struct KnownSettings;
+
 /// A value: copying copies the tree. Two documents that took the same changes in the same order are
 /// equal to the byte. Threading: none inside.
 class Document {
@@ -90,6 +92,11 @@ class Document {
   /// counted as a change.
   std::string attribute(const std::string& name) const;
   void set_attribute(const std::string& name, const std::string& value);
+
+  /// The moment at which Settings evaluates rules unless it is given another. Copies keep it, and
+  /// the text does not have it.
+  LocalTime time() const { return time_; }
+  void set_time(LocalTime now) { time_ = now; }
 
   /// Applies all edits or none. Anything changed under configuration: the result is validated (see
   /// validate.h) and epoch grows by one, num_updates becomes 0, and the update-* attributes are
@@ -126,6 +133,8 @@ class Document {
   mutable std::unique_ptr<Tree> tree_;
   mutable std::string resting_;          ///< the compact text while there is no tree
   std::shared_ptr<const Tree> outline_;  ///< as of the last rest()
+  LocalTime time_{};
+  mutable std::shared_ptr<const KnownSettings> settings_;  ///< null after a change
 };
 
 }  // namespace mainstay::cib

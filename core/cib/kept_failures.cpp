@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib/evidence.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -18,16 +19,6 @@
 
 namespace mainstay::cib {
 namespace {
-
-/// Empty for other attributes. A failure with on-fail=ignore has a time, but no count.
-std::string_view failed_resource(std::string_view attribute) {
-  for (const std::string_view prefix : {"fail-count-", "last-failure-"}) {
-    if (attribute.starts_with(prefix)) {
-      return attribute.substr(prefix.size(), attribute.find('#') - prefix.size());
-    }
-  }
-  return {};
-}
 
 /// Without the marks of its cause, a fail count that would end by itself would last.
 bool describes_failure(std::string_view attribute) {

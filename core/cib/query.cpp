@@ -13,8 +13,10 @@
 #include "core/base/format.h"
 #include "core/base/text.h"
 #include "core/cib/duration.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/options.h"
+#include "core/cib/settings.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
@@ -36,10 +38,6 @@ pugi::xml_node histories_of(const Document& document, const std::string& node) {
 pugi::xml_node history_of(const Document& document, const std::string& node,
                           const std::string& resource) {
   return find_history(TreeAccess::of(document), node, resource);
-}
-
-bool is_true(const std::string& value) {
-  return parse_boolean(value).value_or(false);
 }
 
 bool is_failed_stop(const pugi::xml_node& operation) {
@@ -235,7 +233,7 @@ bool may_hide_resources(const Document& document) {
   const auto disables_discovery = [](const pugi::xml_node& pair) {
     return value_of(pair, "name") == "resource-discovery-enabled";
   };
-  return !is_true(cluster_option(document, "enable-startup-probes")) ||
+  return !Settings(document).cluster().startup_probes ||
          document.root().child("configuration").child("nodes").find_node(disables_discovery) ||
          document.root().child("configuration").child("constraints").find_child(hides);
 }
@@ -292,8 +290,8 @@ static Edit pair_removal(const std::string& node, const pugi::xml_node& pair) {
 Change failure_removal(const Document& document, const std::string& node,
                        const std::string& resource, const std::string& operation) {
   const std::string key = resource + "#" + (operation.empty() ? "" : operation + "_");
-  const std::string count = "fail-count-" + key;
-  const std::string time = "last-failure-" + key;
+  const std::string count = fail_count_name(key);
+  const std::string time = last_failure_name(key);
   Change change;
   const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
   for (const pugi::xml_node set : state.child("transient_attributes").children()) {

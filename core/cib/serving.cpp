@@ -7,6 +7,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/settings.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
@@ -32,17 +33,12 @@ pugi::xml_node find_resource(const pugi::xml_node& parent, std::string_view id) 
   return {};
 }
 
-bool is_promotable(const pugi::xml_node& resource) {
-  if (!is_checkable(resource)) {
-    return false;
-  }
-  const auto enables_promotion = [](const pugi::xml_node& child) {
-    const pugi::xml_node flag = child_with(child, "nvpair", "name", "promotable");
-    return parse_boolean(value_of(flag, "value")).value_or(false) ||
-           child.attribute("promoted-max").as_int() > 0 || child.attribute("masters").as_int() > 0;
-  };
-  return std::string_view(resource.name()) == "master" ||
-         !resource.find_child(enables_promotion).empty() || is_promotable(resource.parent());
+bool has_promotable_replicas(const pugi::xml_node& bundle) {
+  return bundle.name() == std::string_view("bundle") &&
+         bundle.find_child([](const pugi::xml_node& child) {
+           return child.attribute("promoted-max").as_int() > 0 ||
+                  child.attribute("masters").as_int() > 0;
+         });
 }
 
 pugi::xml_node latest_result(const pugi::xml_node& history) {
@@ -87,7 +83,7 @@ class ServingQuery {
  public:
   ServingQuery(const Document& document, const RunningActions& running,
                const BrokenReplicas& broken)
-      : tree_(TreeAccess::of(document)), running_(running), broken_(broken) {}
+      : tree_(TreeAccess::of(document)), settings_(document), running_(running), broken_(broken) {}
 
   Serving of(const pugi::xml_node& resource, const std::string& node) const {
     const std::string_view tag = resource.name();
@@ -132,7 +128,8 @@ class ServingQuery {
 
   Serving of_primitive(const pugi::xml_node& primitive, const std::string& node) const {
     const std::string id(value_of(primitive, "id"));
-    const bool may_promote = is_promotable(primitive);
+    const bool may_promote =
+        settings_.is_in_promotable_clone(primitive) || has_promotable_replicas(primitive.parent());
     if (find_history(tree_, node, id)) {
       return of_history(node, id, may_promote);
     }
@@ -161,6 +158,7 @@ class ServingQuery {
   }
 
   const Document::Tree& tree_;
+  Settings settings_;
   const RunningActions& running_;
   const BrokenReplicas& broken_;
 };

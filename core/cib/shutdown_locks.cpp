@@ -6,13 +6,14 @@
 #include <pugixml.hpp>
 
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/cib/status.h"
 #include "core/cib/value_kind.h"
 
 namespace mainstay::cib {
 
 std::string shutdown_locks_text(const Document& document) {
-  if (!parse_boolean(cluster_option(document, "shutdown-lock")).value_or(false)) {
+  if (!Settings(document).cluster().shutdown_lock) {
     return {};
   }
   pugi::xml_document locks;

@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -19,8 +20,6 @@ namespace mainstay::cib {
 namespace {
 
 using model::kInfinity;
-constexpr std::string_view kFailCount = "fail-count-";
-constexpr std::string_view kLastFailure = "last-failure-";
 
 pugi::xml_node attribute_set(const pugi::xml_node& state) {
   return state.child("transient_attributes").child("instance_attributes");
@@ -101,7 +100,7 @@ int failures_of(const std::optional<std::string>& value) {
 /// `operation` is "monitor_10000", "monitor_" (any interval) or empty.
 bool is_failure_of(std::string_view name, const std::string& resource,
                    const std::string& operation) {
-  for (const std::string_view prefix : {kFailCount, kLastFailure}) {
+  for (const std::string_view prefix : {kFailCountPrefix, kLastFailurePrefix}) {
     if (name.substr(0, prefix.size()) != prefix ||
         name.substr(prefix.size(), resource.size()) != resource) {
       continue;
@@ -187,15 +186,15 @@ std::optional<std::string> transient_attribute(const Document& document, const s
 
 void count_failure(Document& document, const std::string& node, const std::string& resource,
                    const std::string& operation, Duration interval, WallTime when, bool infinite) {
-  const std::string what = formatted("{}#{}_{}", resource, operation, interval.count());
-  const std::string name = std::string(kFailCount) + what;
+  const std::string what = failure_key(resource, operation, interval);
+  const std::string name = fail_count_name(what);
   const int before = failures_of(transient_attribute(document, node, name));
   const int after = infinite ? kInfinity : std::min(before + 1, kInfinity);
   const auto seconds = to_unix_seconds(when);
   Document::Tree& tree = TreeAccess::of(document);
   index_attributes(tree, make_attribute_set(node_state(tree, node)));
-  write_attribute(tree, node, name, after == kInfinity ? "INFINITY" : std::to_string(after));
-  write_attribute(tree, node, std::string(kLastFailure) + what, std::to_string(seconds));
+  write_attribute(tree, node, name, after == kInfinity ? kFatalFailCount : std::to_string(after));
+  write_attribute(tree, node, last_failure_name(what), std::to_string(seconds));
   document.count_status_update();
 }
 

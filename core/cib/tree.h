@@ -57,10 +57,13 @@ struct Document::Tree {
 struct TreeAccess {
   static Document::Tree& of(Document& document);
   static const Document::Tree& of(const Document& document);
-  /// Has at least the attributes of <cib>, crm_config, nodes, and every node_state without its
-  /// history. Does not wake a document that rests.
+  /// Has at least the attributes of <cib>, crm_config and nodes with the elements that they refer
+  /// to, and every node_state without its history. Does not wake a document that rests.
   static const Document::Tree& outline_of(const Document& document);
   static Document resting_copy(const Document& document);
+  static std::shared_ptr<const KnownSettings>& settings_of(const Document& document) {
+    return document.settings_;
+  }
 };
 
 /// The value of an attribute, empty if there is none.

@@ -122,6 +122,25 @@ std::optional<int> parse_score(std::string_view value) {
   return negative ? -score : score;
 }
 
+int score_or(std::string_view value, int fallback) {
+  if (value == "red") {
+    return -model::kInfinity;
+  }
+  return value == "yellow" || value == "green" ? 0 : parse_score(value).value_or(fallback);
+}
+
+int parse_int(std::string_view text, int fallback) {
+  int value = 0;
+  if (text.starts_with('+')) {
+    text.remove_prefix(1);
+  }
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (error == std::errc::result_out_of_range) {
+    return text.starts_with('-') ? -model::kInfinity : model::kInfinity;
+  }
+  return error == std::errc() ? value : fallback;
+}
+
 bool fits(ValueKind kind, std::string_view value) {
   switch (kind) {
     case ValueKind::text:

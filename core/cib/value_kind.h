@@ -45,9 +45,19 @@ bool is_plain_duration(std::string_view text);
 /// Nothing if it is none of the words for true and false.
 std::optional<bool> parse_boolean(std::string_view value);
 
+inline bool is_true(std::string_view value) {
+  return parse_boolean(value).value_or(false);
+}
+
 /// INFINITY, -INFINITY, or the whole number at the beginning, clamped to those (model/score.h).
 /// Nothing for other texts.
 std::optional<int> parse_score(std::string_view value);
+
+/// The same for a setting: it may also be a colour of a node's health.
+int score_or(std::string_view value, int fallback);
+
+/// The whole number at the beginning; INFINITY or -INFINITY if it is too large for an int.
+int parse_int(std::string_view text, int fallback);
 
 /// "boolean"; "select" for one of some words, as meta-data has it.
 const char* name_of(ValueKind kind);

@@ -4,11 +4,11 @@
 #include <pugixml.hpp>
 
 #include "core/base/time.h"
+#include "core/cib/date.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
 #include "core/cib_edit/procedure_marks.h"
 #include "core/cib_edit/remote_nodes.h"
-#include "core/scheduler/read/date.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -102,7 +102,7 @@ std::string node_of(const pugi::xml_node& constraint) {
 bool is_over(const pugi::xml_node& constraint, const LocalTime& now) {
   const std::string end =
       constraint.child("rule").child("date_expression").attribute("end").value();
-  const auto moment = scheduler::parse_date(end, now);
+  const auto moment = cib::parse_date(end, now);
   return moment && moment->utc <= now.utc;
 }
 

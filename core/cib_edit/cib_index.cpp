@@ -10,6 +10,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/settings.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -228,16 +229,6 @@ std::string xml_text(const pugi::xml_node& element) {
   return out.str();
 }
 
-std::string nvpair_value(const pugi::xml_node& owner, const char* set_tag,
-                         const std::string& name) {
-  for (const pugi::xml_node set : owner.children(set_tag)) {
-    if (const pugi::xml_node pair = find_nvpair(set, name)) {
-      return pair.attribute("value").value();
-    }
-  }
-  return {};
-}
-
 void append_nvpairs(pugi::xml_node parent, const char* set_tag, const std::string& set_id,
                     const Options& values) {
   pugi::xml_node set;
@@ -360,7 +351,17 @@ Words node_names(const cib::Document& cib) {
 }
 
 std::string property(const cib::Document& cib, const std::string& name) {
-  return nvpair_value(section(cib, "crm_config"), "cluster_property_set", name);
+  return cib::value_in(cib::Settings(cib).properties(), name);
+}
+
+std::string parameter_of(const cib::Document& cib, const pugi::xml_node& resource,
+                         const std::string& name) {
+  return cib::value_in(cib::Settings(cib).parameters(resource), name);
+}
+
+std::string permanent_attribute(const cib::Document& cib, const std::string& node,
+                                const std::string& name) {
+  return cib::value_in(cib::Settings(cib).permanent_attributes(node), name);
 }
 
 }  // namespace mainstay::cib_edit

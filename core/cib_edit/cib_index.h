@@ -67,9 +67,6 @@ std::string path_of(const pugi::xml_node& element);
 /// One element without its document, as XML.
 std::string xml_text(const pugi::xml_node& element);
 
-/// Value of an nvpair in the first set of that tag ("meta_attributes") of `owner`; "" if none.
-std::string nvpair_value(const pugi::xml_node& owner, const char* set_tag, const std::string& name);
-
 /// Adds the Edits that give the first `set_tag` of `owner` these values; an empty value removes its
 /// nvpair, and a set left empty goes too. `set_id` names a set that has to be made, and with
 /// SetChoice::of_that_id the one to change.
@@ -105,7 +102,11 @@ Error no_such_node(const std::string& name);
 pugi::xml_node find_node(const cib::Document& cib, const std::string& uname);
 Words node_names(const cib::Document& cib);
 
-/// A value of crm_config, or "".
+/// Single values of cib::Settings; "" if they are not set.
 std::string property(const cib::Document& cib, const std::string& name);
+std::string parameter_of(const cib::Document& cib, const pugi::xml_node& resource,
+                         const std::string& name);
+std::string permanent_attribute(const cib::Document& cib, const std::string& node,
+                                const std::string& name);
 
 }  // namespace mainstay::cib_edit

@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/duration.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/clones.h"
@@ -362,10 +363,11 @@ Strings repeated_unique_values(const cib::Document& cib, const std::string& id,
       names.push_back(parameter.name);
     }
   }
+  const cib::Settings settings(cib);
   Strings others;
   for (const pugi::xml_node other : primitives_of(section(cib, "resources"))) {
     const auto is_same = [&](const std::string& name) {
-      return nvpair_value(other, "instance_attributes", name) == parameters.at(name);
+      return cib::value_in(settings.parameters(other), name) == parameters.at(name);
     };
     if (!names.empty() && id_of(other) != id && agent_of(other).text() == agent.text() &&
         std::ranges::all_of(names, is_same)) {

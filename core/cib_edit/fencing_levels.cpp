@@ -11,6 +11,7 @@
 #include "core/base/text.h"
 #include "core/cib/duration.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
 
@@ -356,22 +357,21 @@ bool is_in_fencing_level(const cib::Document& cib, const std::string& device) {
 }
 
 Strings loss_of_fencing(const cib::Document& cib, const Strings& resources) {
+  const cib::Settings settings(cib);
   bool loses_one = false;
   for (const std::string& id : device_ids(cib)) {
     bool is_named = false;
-    bool is_disabled = false;
+    const bool is_disabled = settings.is_disabled(find_resource(cib, id));
     for (pugi::xml_node each = find_resource(cib, id); is_resource(each); each = each.parent()) {
       is_named = is_named || std::ranges::count(resources, id_of(each)) > 0;
-      is_disabled = is_disabled ||
-                    lower_case(nvpair_value(each, "meta_attributes", "target-role")) == "stopped";
     }
     if (!is_named && !is_disabled) {
       return {};
     }
     loses_one = loses_one || !is_disabled;
   }
-  const auto watchdog = cib::parse_duration(cib::cluster_option(cib, "fencing-watchdog-timeout"));
-  if (!loses_one || watchdog != Duration(0) || !cib::is_fencing_enabled(cib)) {
+  if (!loses_one || settings.cluster().watchdog_timeout != Duration(0) ||
+      !settings.cluster().fencing_enabled) {
     return {};
   }
   return {

@@ -14,6 +14,7 @@
 #include "core/base/text.h"
 #include "core/cib/duration.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/create_resource.h"
@@ -30,28 +31,19 @@ struct Definition {
   pugi::xml_node element;
   pugi::xml_node base;
   model::AgentName agent;
+  const cib::Settings& settings;
+  model::Values parameters = settings.parameters(element);
 
-  std::string value(const char* set, const std::string& name) const {
-    const std::string own = nvpair_value(element, set, name);
-    return own.empty() ? nvpair_value(base, set, name) : own;
-  }
-  std::string parameter(const std::string& name) const {
-    return value("instance_attributes", name);
-  }
-  bool is_disabled() const {
-    const auto stops = [](const pugi::xml_node& owner) {
-      return lower_case(nvpair_value(owner, "meta_attributes", "target-role")) == "stopped";
-    };
-    return stops(element) || stops(base) || stops(element.parent()) || stops(outermost(element));
-  }
+  std::string parameter(const std::string& name) const { return cib::value_in(parameters, name); }
+  bool is_disabled() const { return settings.is_disabled(element); }
   bool is_script(std::string_view type) const {
     return agent.standard == "ocf" && agent.type == type;
   }
 };
 
 /// Leaves out the primitives of bundles, which have the units and files of their containers.
-std::vector<Definition> definitions_of(const cib::Document& cib) {
-  const pugi::xml_node resources = section(cib, "resources");
+std::vector<Definition> definitions_of(const cib::Settings& settings) {
+  const pugi::xml_node resources = section(settings.document(), "resources");
   std::map<std::string, pugi::xml_node> templates;
   for (const pugi::xml_node each : resources.children("template")) {
     templates[id_of(each)] = each;
@@ -60,7 +52,7 @@ std::vector<Definition> definitions_of(const cib::Document& cib) {
   for (const pugi::xml_node element : primitives_of(resources)) {
     if (element.parent().name() != std::string_view("bundle")) {
       const pugi::xml_node base = templates[element.attribute("template").value()];
-      definitions.push_back({element, base, agent_of(base ? base : element)});
+      definitions.push_back({element, base, agent_of(base ? base : element), settings});
     }
   }
   return definitions;
@@ -153,7 +145,7 @@ bool is_vital(const Definition& resource) {
 /// The script sets the role and the durability of a replicated server once, after its own start.
 bool has_supervisor(const Definition& resource) {
   const std::string binary = resource.parameter("binary");
-  return is_in_promotable_clone(resource.element) &&
+  return resource.settings.is_in_promotable_clone(resource.element) &&
          (binary.empty() || binary.ends_with("safe") || binary.ends_with("safe_mysqld"));
 }
 
@@ -206,22 +198,22 @@ void find_short_timeouts(Strings& found, const cib::Document& cib,
                   set.find_child_by_attribute("name", "timeout").attribute("value").value());
   }
   check_timeout(found, "crm_config", "stonith-timeout",
-                cib::cluster_option(cib, "fencing-timeout"));
+                formatted("{}ms", cib::Settings(cib).cluster().fencing_timeout.count()));
 }
 
 /// A node that has lost quorum keeps its resources, and fences the others.
 void check_quorum_policy(Strings& found, const cib::Document& cib,
                          const std::vector<Definition>& resources) {
-  if (lower_case(cib::cluster_option(cib, "no-quorum-policy")) != "ignore") {
+  const cib::Settings settings(cib);
+  if (!settings.cluster().ignores_quorum()) {
     return;
   }
   const auto unfences = [](const Definition& resource) {
-    return resource.value("meta_attributes", "provides") == "unfencing" ||
+    return cib::value_in(resource.settings.meta(resource.element), "provides") == "unfencing" ||
            resource.parameter("provides") == "unfencing";
   };
   const bool powers_off =
-      cib::parse_boolean(cib::cluster_option(cib, "fencing-enabled")).value_or(true) &&
-      cib::is_one_of(cib::cluster_option(cib, "fencing-action"), {"off", "poweroff"});
+      settings.cluster().fencing_enabled && settings.cluster().fencing_action == "off";
   if (std::ranges::any_of(resources, unfences) ||
       (cluster_node_names(cib).size() > 2 && !powers_off)) {
     found.emplace_back(
@@ -254,7 +246,8 @@ void find_fence_addresses(Strings& found, const std::vector<Definition>& resourc
 }  // namespace
 
 Strings hazards(const cib::Document& cib) {
-  const std::vector<Definition> resources = definitions_of(cib);
+  const cib::Settings settings(cib);
+  const std::vector<Definition> resources = definitions_of(settings);
   Strings found;
   find_shared_objects(found, resources);
   for (const Definition& resource : resources) {
@@ -274,7 +267,8 @@ Strings hazards(const cib::Document& cib) {
 
 std::set<NodeDependency> virtual_addresses(const cib::Document& cib) {
   std::set<NodeDependency> addresses;
-  for (const Definition& resource : definitions_of(cib)) {
+  const cib::Settings settings(cib);
+  for (const Definition& resource : definitions_of(settings)) {
     if (const std::string address = address_of(resource); !address.empty()) {
       addresses.insert({id_of(resource.element), address, resource.is_disabled()});
     }

@@ -13,6 +13,7 @@
 #include "core/base/number.h"
 #include "core/cib/duration.h"
 #include "core/cib/evidence.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
 #include "core/cib_edit/cib_index.h"
@@ -35,8 +36,8 @@ std::string without_instance(const std::string& id) {
 
 /// "Web" of "fail-count-Web#monitor_10000"; "" if the attribute is another.
 std::string resource_of_attribute(const std::string& name) {
-  for (const std::string_view prefix :
-       std::array<std::string_view, 3>{"fail-count-", "last-failure-", model::kHealingPrefix}) {
+  for (const std::string_view prefix : std::array<std::string_view, 3>{
+           cib::kFailCountPrefix, cib::kLastFailurePrefix, model::kHealingPrefix}) {
     if (name.rfind(prefix, 0) == 0) {
       const std::string rest = name.substr(prefix.size());
       return rest.substr(0, rest.find('#'));

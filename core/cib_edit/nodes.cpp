@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/attribute_sets.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/offline_nodes.h"
@@ -15,10 +16,6 @@
 
 namespace mainstay::cib_edit {
 namespace {
-
-std::string guest_of(const pugi::xml_node& resource) {
-  return nvpair_value(resource, "meta_attributes", "remote-node");
-}
 
 Status check_new_node(const cib::Document& cib, const std::string& name) {
   return is_node_name(cib, name) || find_by_id(cib, name)
@@ -165,7 +162,7 @@ Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args,
   if (resource.name() != std::string_view("primitive")) {
     return no_such_resource(args[1]);
   }
-  if (!guest_of(resource).empty()) {
+  if (!cib::guest_option(resource, "remote-node").empty()) {
     return fail(Errc::conflict, "the resource '" + args[1] + "' is already a guest node");
   }
   for (const auto& [name, value] : *meta) {

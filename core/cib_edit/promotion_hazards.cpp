@@ -10,25 +10,16 @@
 
 #include "core/base/format.h"
 #include "core/base/text.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
 namespace mainstay::cib_edit {
 namespace {
 
-/// The value of the resource itself, of its nearest parent that has one, or of the defaults.
-std::string meta_of(const cib::Document& cib, pugi::xml_node resource, const std::string& name) {
-  for (; is_resource(resource); resource = resource.parent()) {
-    if (std::string value = nvpair_value(resource, "meta_attributes", name); !value.empty()) {
-      return value;
-    }
-  }
-  return nvpair_value(section(cib, "rsc_defaults"), "meta_attributes", name);
-}
-
-void check_migration(Strings& found, const cib::Document& cib, const pugi::xml_node& clone) {
+void check_migration(Strings& found, const cib::Settings& settings, const pugi::xml_node& clone) {
   if (std::ranges::any_of(primitives_of(clone), [&](const pugi::xml_node& each) {
-        return cib::parse_boolean(meta_of(cib, each, "allow-migrate")).value_or(false);
+        return cib::is_true(cib::value_in(settings.meta(each), "allow-migrate"));
       })) {
     found.push_back(
         formatted("promotable clone '{}' allows live migration. If a migration is interrupted, the "
@@ -54,16 +45,17 @@ void check_colocation(Strings& found, const pugi::xml_node& constraint) {
 
 /// A move of the predecessor restarts the instances. That changes their promotion scores, which can
 /// move it again.
-void check_order(Strings& found, const cib::Document& cib, const pugi::xml_node& constraint) {
+void check_order(Strings& found, const cib::Settings& settings, const pugi::xml_node& constraint) {
   const std::string_view action =
       constraint.attribute("then-action")
           .as_string(constraint.attribute("first-action").as_string("start"));
   const bool is_mandatory =
       constraint.attribute("kind").as_string("Mandatory") == std::string_view("Mandatory") &&
       constraint.attribute("score").value() != std::string_view("0");
-  const pugi::xml_node first = find_resource(cib, constraint.attribute("first").value());
+  const pugi::xml_node first =
+      find_resource(settings.document(), constraint.attribute("first").value());
   const auto may_move = [&](const pugi::xml_node& each) {
-    const std::string stickiness = meta_of(cib, each, "resource-stickiness");
+    const std::string stickiness = cib::value_in(settings.meta(each), "resource-stickiness");
     return stickiness.empty() || stickiness == "0" || stickiness.starts_with('-');
   };
   if (action == "start" && is_mandatory &&
@@ -79,26 +71,21 @@ void check_order(Strings& found, const cib::Document& cib, const pugi::xml_node&
 
 }  // namespace
 
-bool is_in_promotable_clone(const pugi::xml_node& resource) {
-  const pugi::xml_node clone = outermost(resource);
-  return clone.name() == std::string_view("master") ||
-         cib::parse_boolean(nvpair_value(clone, "meta_attributes", "promotable")).value_or(false);
-}
-
 Strings promotion_hazards(const cib::Document& cib) {
+  const cib::Settings settings(cib);
   Strings found;
   std::set<std::string> clones;
   for (const pugi::xml_node resource : section(cib, "resources").children()) {
-    if (cib::is_one_of(resource.name(), {"clone", "master"}) && is_in_promotable_clone(resource)) {
+    if (settings.is_in_promotable_clone(resource)) {
       clones.insert(id_of(resource));
-      check_migration(found, cib, resource);
+      check_migration(found, settings, resource);
     }
   }
   for (const pugi::xml_node constraint : section(cib, "constraints").children()) {
     if (clones.contains(constraint.attribute("with-rsc").value())) {
       check_colocation(found, constraint);
     } else if (clones.contains(constraint.attribute("then").value())) {
-      check_order(found, cib, constraint);
+      check_order(found, settings, constraint);
     }
   }
   return found;

@@ -7,10 +7,7 @@
 
 namespace mainstay::cib_edit {
 
-/// Whether the resource is a promotable clone, or is in one.
-bool is_in_promotable_clone(const pugi::xml_node& resource);
-
-/// A sentence with a remedy for each such setting. It evaluates no rules and no resource sets.
+/// A sentence with a remedy for each such setting. It evaluates no resource sets.
 Strings promotion_hazards(const cib::Document& cib);
 
 }  // namespace mainstay::cib_edit

@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/attribute_sets.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/create_resource.h"
@@ -26,7 +27,7 @@ Strings remote_node_names(const cib::Document& cib) {
 
 RemoteNode remote_node_named(const cib::Document& cib, const std::string& name) {
   const pugi::xml_node connection = find_resource(cib, name);
-  RemoteNode node{name, nvpair_value(connection, "instance_attributes", "server"), name};
+  RemoteNode node{name, parameter_of(cib, connection, "server"), name};
   if (agent_of(connection).type != "remote") {
     const auto names_guest = [&](const pugi::xml_node& pair) {
       return pair.attribute("name").value() == std::string_view("remote-node") &&
@@ -34,7 +35,7 @@ RemoteNode remote_node_named(const cib::Document& cib, const std::string& name) 
     };
     const pugi::xml_node machine =
         section(cib, "resources").find_node(names_guest).parent().parent();
-    node = {name, nvpair_value(machine, "meta_attributes", "remote-addr"), id_of(machine)};
+    node = {name, std::string(cib::guest_option(machine, "remote-addr")), id_of(machine)};
   }
   node.address = node.address.empty() ? name : node.address;
   return node;

@@ -9,6 +9,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/settings.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/mistakes.h"
@@ -140,9 +141,10 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
   std::erase_if(given, [](const auto& pair) { return pair.second.empty(); });
   if (metadata) {
     Strings findings = parameter_complaints(*metadata, given, false);
+    const model::Values present = cib::Settings(cib).parameters(primitive);
     Options values;
     for (const agent::ParameterInfo& parameter : metadata->parameters) {
-      values[parameter.name] = nvpair_value(primitive, "instance_attributes", parameter.name);
+      values[parameter.name] = cib::value_in(present, parameter.name);
     }
     const Strings missing_before = missing_parameters(*metadata, values);
     for (const auto& [name, value] : arguments.parameters) {

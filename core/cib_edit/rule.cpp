@@ -13,8 +13,8 @@
 
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/cib/date.h"
 #include "core/cib/value_kind.h"
-#include "core/scheduler/read/date.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -209,7 +209,7 @@ class Parser {
 
   Result<std::string> moment() {
     const std::string text = take();
-    return scheduler::parse_date(text, {})
+    return cib::parse_date(text, {})
                ? Result<std::string>(text)
                : fail(Errc::invalid_input, "'" + text + "' is not an ISO 8601 date");
   }
@@ -244,9 +244,9 @@ class Parser {
       return end.error();
     }
     const auto from = rule.attributes.size() > 1
-                          ? scheduler::parse_date(rule.attributes.back().second, {})
+                          ? cib::parse_date(rule.attributes.back().second, {})
                           : std::nullopt;
-    if (from && from->utc >= scheduler::parse_date(*end, {})->utc) {
+    if (from && from->utc >= cib::parse_date(*end, {})->utc) {
       return fail(Errc::invalid_input, formatted("Since '{}' is not sooner than until '{}'",
                                                  rule.attributes.back().second, *end));
     }

@@ -148,6 +148,7 @@ Result<Snapshot> CibAccess::load_now(const ipc::QueryStatus& query) const {
     return readable.error();
   }
   snapshot->cib = std::move(*readable);
+  snapshot->cib.set_time(snapshot->now);
   return snapshot;
 }
 
@@ -172,7 +173,9 @@ Result<Snapshot> CibAccess::load_whole(ipc::QueryStatus query) const {
     if (!read) {
       return read.error();
     }
-    return Snapshot{std::move(*read), std::nullopt, host_name(), local_now()};
+    const LocalTime now = local_now();
+    read->set_time(now);
+    return Snapshot{std::move(*read), std::nullopt, host_name(), now};
   }
   query.accepts_last_known = accepts_last_known && may_read_last_known(query);
   auto reply = ask(query);
@@ -194,7 +197,9 @@ Result<Snapshot> CibAccess::load_whole(ipc::QueryStatus query) const {
   const bool is_partial = query.scope == ipc::QueryStatus::Scope::everything &&
                           reply->detail != ipc::kNothingHidden &&
                           !acting_user(user_name()).privileged;
-  return Snapshot{std::move(*parsed), reply->status, host_name(), local_now(), is_partial};
+  const LocalTime now = local_now();
+  parsed->set_time(now);
+  return Snapshot{std::move(*parsed), reply->status, host_name(), now, is_partial};
 }
 
 Status CibAccess::write(const std::string& xml) const {

@@ -13,6 +13,7 @@
 #include "core/cib/patch.h"
 #include "core/cib/print.h"
 #include "core/cib/remote_nodes.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_changes.h"
 #include "core/cib_edit/cib_index.h"
@@ -270,6 +271,7 @@ Result<Snapshot> snapshot_of(const Invocation& invocation) {
 /// These do not change the exit code, because an agent may accept more than it lists.
 void warn_of_doubtful_values(const Invocation& invocation, const cib::Document& cib) {
   constexpr std::size_t kMaxAgents = 50;  // Each costs a run of its script.
+  const cib::Settings settings(cib);
   std::map<model::AgentName, Result<agent::AgentInfo>> agents;
   for (const pugi::xpath_node& found :
        cib_edit::section(cib, "resources")
@@ -278,10 +280,8 @@ void warn_of_doubtful_values(const Invocation& invocation, const cib::Document& 
     if (!agents.contains(name) && agents.size() < kMaxAgents) {
       agents.emplace(name, invocation.agents().describe(name));
     }
-    Options values;
-    for (const pugi::xml_node pair : found.node().child("instance_attributes").children("nvpair")) {
-      values[pair.attribute("name").value()] = pair.attribute("value").value();
-    }
+    const model::Values parameters = settings.parameters(found.node());
+    const Options values(parameters.begin(), parameters.end());
     const auto info = agents.find(name);
     for (const std::string& doubt : info != agents.end() && info->second
                                         ? cib_edit::doubtful_values(*info->second, values)

@@ -15,6 +15,7 @@
 #include "core/base/clock.h"
 #include "core/base/format.h"
 #include "core/base/time.h"
+#include "core/cib/date.h"
 #include "core/cib/document.h"
 #include "core/client/cib_file.h"
 #include "core/report/plan/graph_xml.h"
@@ -22,7 +23,6 @@
 #include "core/report/plan/transition_text.h"
 #include "core/report/plan/what_if.h"
 #include "core/report/status/status_text.h"
-#include "core/scheduler/read/date.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/rules.h"
 #include "core/scheduler/schedule.h"
@@ -61,7 +61,7 @@ std::optional<Moment> effective_time(const SimulateOptions& options, pugi::xml_n
   Moment moment;
   moment.now = local_now();
   if (!options.time.empty()) {
-    const auto given = scheduler::parse_date(options.time, moment.now);
+    const auto given = cib::parse_date(options.time, moment.now);
     if (!given) {
       return std::nullopt;
     }

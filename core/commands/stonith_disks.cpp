@@ -13,6 +13,7 @@
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/resources.h"
@@ -33,12 +34,13 @@ constexpr const char* kUnfencedWith = "#digests-all";
 constexpr const char* kInProgress = "n";
 
 std::string is_managed_of(const cib::Document& cib, const std::string& device) {
-  return cib_edit::nvpair_value(cib_edit::find_resource(cib, device), "meta_attributes",
-                                "is-managed");
+  return cib::value_in(
+      cib::Settings(cib).values_of(cib_edit::find_resource(cib, device), "meta_attributes"),
+      "is-managed");
 }
 
 std::string disks_of(const cib::Document& cib, const std::string& device) {
-  return cib_edit::nvpair_value(cib_edit::find_resource(cib, device), kParameters, "devices");
+  return cib_edit::parameter_of(cib, cib_edit::find_resource(cib, device), "devices");
 }
 
 /// `args`: "ID set PATH…", or "ID [add PATH…] [remove PATH…]".

@@ -5,11 +5,11 @@
 
 #include "core/base/clock.h"
 #include "core/base/format.h"
+#include "core/cib/date.h"
 #include "core/client/cib_file.h"
 #include "core/crm_tools/answer.h"
 #include "core/crm_tools/tool.h"
 #include "core/report/config/rule_state.h"
-#include "core/scheduler/read/date.h"
 
 namespace mainstay::cli::crm {
 namespace {
@@ -76,8 +76,7 @@ int crm_rule(int argc, char** argv) {
     return run.end(run.print_error(
         kUsage, check ? "--check requires use of --rule=" : "No mode operation given"));
   }
-  const auto now =
-      date.empty() ? std::optional(local_now()) : scheduler::parse_date(date, local_now());
+  const auto now = date.empty() ? std::optional(local_now()) : cib::parse_date(date, local_now());
   if (!now) {
     return run.end(run.print_error(kDataError, "Invalid date specified: '" + date + "'"));
   }

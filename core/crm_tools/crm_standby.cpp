@@ -7,6 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/duration.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib_edit/attributes.h"
 #include "core/cib_edit/history.h"
@@ -90,8 +91,8 @@ int set_standby(Run& run, const StandbyOptions& request, const Snapshot& read) {
 std::string failures_of(const StandbyOptions& request) {
   const auto interval = cib::parse_duration(request.interval.empty() ? "0" : request.interval);
   return request.operation.empty() ? request.resource
-                                   : formatted("{}#{}_{}", request.resource, request.operation,
-                                               interval.value_or(Duration{0}).count());
+                                   : cib::failure_key(request.resource, request.operation,
+                                                      interval.value_or(Duration{0}));
 }
 
 int show_failures(Run& run, const StandbyOptions& request) {
@@ -111,7 +112,7 @@ int show_failures(Run& run, const StandbyOptions& request) {
       : request.operation.empty()
           ? report::fail_count(nodes[static_cast<std::size_t>(node)], request.resource)
           : of_key(nodes[static_cast<std::size_t>(node)].fail_counts);
-  return tell(run, "status", "fail-count-" + key,
+  return tell(run, "status", cib::fail_count_name(key),
               count >= model::kInfinity ? "INFINITY" : std::to_string(count));
 }
 
@@ -170,11 +171,11 @@ int crm_failcount(int argc, char** argv) {
   }
   if (request.remove && !request.operation.empty()) {
     const int code = run.set_transient(
-        request.node, {.name = "fail-count-" + failures_of(request), .value = std::nullopt});
-    return code == kOk
-               ? run.set_transient(request.node, {.name = "last-failure-" + failures_of(request),
-                                                  .value = std::nullopt})
-               : code;
+        request.node, {.name = cib::fail_count_name(failures_of(request)), .value = std::nullopt});
+    return code == kOk ? run.set_transient(request.node,
+                                           {.name = cib::last_failure_name(failures_of(request)),
+                                            .value = std::nullopt})
+                       : code;
   }
   const auto forget = [&request](const Snapshot& at) {
     return cib_edit::forget_history(at.cib, {request.resource, request.node},

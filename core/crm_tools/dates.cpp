@@ -8,8 +8,8 @@
 
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
+#include "core/cib/date.h"
 #include "core/cib/duration.h"
-#include "core/scheduler/read/date.h"
 
 namespace mainstay::cli::crm {
 namespace {
@@ -28,7 +28,7 @@ LocalTime moved(const LocalTime& from, const IsoDuration& by, int direction) {
   duration.append_attribute("months") = by.months * direction;
   duration.append_attribute("days") = by.days * direction;
   duration.append_attribute("seconds") = by.seconds * direction;
-  return scheduler::add_duration(from, duration);
+  return cib::add_duration(from, duration);
 }
 
 }  // namespace
@@ -129,8 +129,8 @@ std::optional<std::pair<LocalTime, LocalTime>> parse_period(const std::string& t
   }
   const std::string first = text.substr(0, slash);
   const std::string second = text.substr(slash + 1);
-  const auto start = scheduler::parse_date(first, now);
-  const auto end = scheduler::parse_date(second, now);
+  const auto start = cib::parse_date(first, now);
+  const auto end = cib::parse_date(second, now);
   const auto before = IsoDuration::parse(first);
   const auto after = IsoDuration::parse(second);
   if (start && (end || after)) {

@@ -11,6 +11,7 @@
 
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
+#include "core/cib/failures.h"
 #include "core/cib/node_state.h"
 
 namespace mainstay::cli::crm {
@@ -157,10 +158,11 @@ void count_failure(pugi::xml_node node, const Operation& operation, WallTime now
   const std::string suffix =
       formatted("{}#{}_{}", operation.resource, operation.task, operation.interval);
   const pugi::xml_node count =
-      attributes.find_child_by_attribute("nvpair", "name", ("fail-count-" + suffix).c_str());
-  change("fail-count-" + suffix, std::to_string(count.attribute("value").as_int() + 1), "value++");
+      attributes.find_child_by_attribute("nvpair", "name", cib::fail_count_name(suffix).c_str());
+  change(cib::fail_count_name(suffix), std::to_string(count.attribute("value").as_int() + 1),
+         "value++");
   const std::string when = std::to_string(to_unix_seconds(now));
-  change("last-failure-" + suffix, when, when);
+  change(cib::last_failure_name(suffix), when, when);
 }
 
 void record(pugi::xml_node history, const Operation& operation, WallTime now) {

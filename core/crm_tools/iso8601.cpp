@@ -5,10 +5,10 @@
 
 #include "core/base/clock.h"
 #include "core/base/format.h"
+#include "core/cib/date.h"
 #include "core/crm_tools/answer.h"
 #include "core/crm_tools/dates.h"
 #include "core/crm_tools/tool.h"
-#include "core/scheduler/read/date.h"
 
 namespace mainstay::cli::crm {
 namespace {
@@ -34,7 +34,7 @@ int write_output(Run& run, const DateOptions& request) {
     run.print(formatted("Current date/time: {}\n", date_text(now, request.form)));
   }
   if (!request.date.empty()) {
-    moment = scheduler::parse_date(request.date, now);
+    moment = cib::parse_date(request.date, now);
     if (!moment) {
       return is_none(run, "date/time", request.date);
     }

@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
+#include "core/cib/failures.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/crm_tools/crm_resource.h"
 #include "core/crm_tools/resource_text.h"
@@ -77,9 +78,9 @@ int fail_resource(Run& run, const ResourceRequest& request) {
   }
   const std::int64_t now = to_unix_seconds(known->snapshot.now.utc);
   // The fail count comes first, so that the recovery respects migration-threshold.
-  const std::string suffix = request.resource + "#asyncmon_0";
-  for (const auto& [name, value] : Options{{"fail-count-" + suffix, "value++"},
-                                           {"last-failure-" + suffix, std::to_string(now)}}) {
+  const std::string suffix = cib::failure_key(request.resource, "asyncmon", Duration{0});
+  for (const auto& [name, value] : Options{{cib::fail_count_name(suffix), "value++"},
+                                           {cib::last_failure_name(suffix), std::to_string(now)}}) {
     if (const int code = run.set_transient(node, {.name = name, .value = value}); code != kOk) {
       return code;
     }

@@ -11,6 +11,7 @@
 #include "core/base/format.h"
 #include "core/cib/duration.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/cib_edit/fence_registration.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/crm_tools/answer.h"
@@ -101,9 +102,8 @@ int fence(Run& run, const StonithOptions& request, const std::string& node,
   fencing::Timing timing{.delay = std::chrono::seconds(std::max(request.delay, 0)),
                          .skips_device_delays = request.delay < 0};
   const auto at = run.cluster().load_now();
-  const auto of_cluster =
-      at ? cib::parse_duration(cib::cluster_option(at->cib, "fencing-timeout")) : std::nullopt;
-  timing.timeout = timeout_of(request, of_cluster.value_or(Duration{0}));
+  timing.timeout =
+      timeout_of(request, at ? cib::Settings(at->cib).cluster().fencing_timeout : Duration{0});
   const Status done = run.cluster().fence({.node = node,
                                            .action = action,
                                            .client = client_of(run, request),

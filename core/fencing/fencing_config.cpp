@@ -17,6 +17,7 @@
 #include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/cib/unfinished.h"
 #include "core/fencing/fencing_excerpt.h"
 #include "core/fencing/watchdog_record.h"
@@ -130,7 +131,7 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
 /// A remote node without an active resource does not reset itself.
 std::optional<Device> watchdog_of(const cib::Document& document, const ClusterState& state,
                                   const std::string& target, Places places) {
-  const Duration wait = cib::cluster_duration(document, "fencing-watchdog-timeout");
+  const Duration wait = state.options.watchdog_timeout;
   auto feeds = cib::transient_attribute(document, target, kWatchdogAttribute);
   // A node that this cluster has not seen has no transient attributes.
   const int index = state.find_node(target);
@@ -215,20 +216,6 @@ bool matches(const std::string& pattern, const std::string& name) {
   return found;
 }
 
-/// Only from the configuration. A node's transient attributes must not change which devices may
-/// fence it.
-std::string permanent_attribute(const pugi::xml_node& configuration, const std::string& node,
-                                const char* name) {
-  const pugi::xml_node entry =
-      configuration.child("nodes").find_child_by_attribute("uname", node.c_str());
-  for (const pugi::xml_node& set : entry.children("instance_attributes")) {
-    if (const auto pair = set.find_child_by_attribute("nvpair", "name", name)) {
-      return pair.attribute("value").value();
-    }
-  }
-  return {};
-}
-
 std::vector<std::string> names_in(const std::string& list) {
   std::vector<std::string> names(1);
   for (const char c : list) {
@@ -242,7 +229,10 @@ std::vector<std::string> names_in(const std::string& list) {
   return names;
 }
 
-std::vector<Level> levels_of(const pugi::xml_node& configuration, const std::string& target) {
+std::vector<Level> levels_of(const cib::Document& document, const std::string& target) {
+  const pugi::xml_node configuration = document.root().child("configuration");
+  // A node's transient attributes must not change which devices may fence it.
+  const model::Values attributes = cib::Settings(document).permanent_attributes(target);
   struct Entry {
     std::string key;  ///< entries of one key belong together
     bool by_name = false;
@@ -258,8 +248,7 @@ std::vector<Level> levels_of(const pugi::xml_node& configuration, const std::str
     const int index = level.attribute("index").as_int();
     const bool fits = name.empty()
                           ? (pattern.empty() ? !attribute.empty() && !value.empty() &&
-                                                   permanent_attribute(configuration, target,
-                                                                       attribute.c_str()) == value
+                                                   cib::value_in(attributes, attribute) == value
                                              : matches(pattern, target))
                           : is_same_node(name, target);
     if (!fits || index < 1 || index > kMaxLevels) {
@@ -296,7 +285,7 @@ std::vector<std::string> nodes_without_watchdog(const cib::Document& document,
                                                 const ClusterState& state) {
   std::vector<std::string> names;
   if (!state.options.fencing_enabled || state.options.maintenance_mode ||
-      cib::cluster_duration(document, "fencing-watchdog-timeout") <= Duration{0}) {
+      state.options.watchdog_timeout <= Duration{0}) {
     return names;
   }
   for (const model::NodeState& node : state.nodes) {
@@ -345,7 +334,7 @@ FencingConfig config_of(const cib::Document& document, const ClusterState& state
     devices.push_back(std::move(*watchdog));
   }
   return FencingConfig{.devices = std::move(devices),
-                       .levels = levels_of(document.root().child("configuration"), target),
+                       .levels = levels_of(document, target),
                        .timeout = state.options.fencing_timeout,
                        .delay = priority_delay(state, target),
                        .unfenced_attributes = unfenced_attributes(state, target)};

@@ -35,10 +35,7 @@ class Excerpt {
  private:
   bool concerns_fencing(pugi::xml_node node) const {
     const std::string_view tag = node.name();
-    if (tag == "nvpair") {
-      return text_of(node, "value") == "unfencing";
-    }
-    return tag == "template" ||
+    return text_of(node, "value") == "unfencing" || tag == "template" ||
            (tag == "primitive" && (text_of(node, "class") == "stonith" ||
                                    text_of(node, "id") == target_ || node.attribute("template")));
   }

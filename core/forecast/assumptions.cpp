@@ -7,6 +7,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/failures.h"
 #include "core/cib/node_state.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib_edit/cib_index.h"
@@ -153,8 +154,8 @@ Status assume_failure(pugi::xml_node cib, const std::string& text) {
   const std::string interval = monitor_interval(history);
   add_failed_monitor(history, *failure, interval);
   pugi::xml_node block = child_of(child_of(*state, "transient_attributes"), "instance_attributes");
-  const std::string name = "fail-count-" + failure->resource + "#monitor_" + interval;
-  const pugi::xml_node count = block.find_child_by_attribute("nvpair", "name", name.c_str());
+  const std::string name = cib::fail_count_name(failure->resource + "#monitor_" + interval);
+  const pugi::xml_node count = pair_in(block, name);
   set_pair(block, name, std::to_string(count.attribute("value").as_int() + 1));
   return Done{};
 }

@@ -8,6 +8,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/failures.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/procedure_marks.h"
 #include "core/forecast/xml_edits.h"
@@ -95,8 +96,8 @@ void repair_node(pugi::xml_node status, const model::NodeState& node,
   }
   const pugi::xml_node attributes = child_of(state, "transient_attributes");
   remove_pairs_if(attributes, [](std::string_view name) {
-    return name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
-           name.starts_with("#health") || name == "shutdown" || name == "terminate";
+    return cib::is_failure_attribute(name) || name.starts_with("#health") || name == "shutdown" ||
+           name == "terminate";
   });
   for (const auto& [name, value] : measurements) {
     set_pair(child_of(attributes, "instance_attributes"), name, std::to_string(value));

@@ -21,14 +21,19 @@ inline pugi::xml_node child_of(pugi::xml_node parent, const char* name) {
   return found ? found : parent.append_child(name);
 }
 
-inline void set_pair(pugi::xml_node block, const std::string& name, const std::string& value) {
+/// The pair with that name, which is appended if necessary.
+inline pugi::xml_node pair_in(pugi::xml_node block, const std::string& name) {
   pugi::xml_node pair = block.find_child_by_attribute("nvpair", "name", name.c_str());
   if (!pair) {
     pair = block.append_child("nvpair");
     set_attribute(pair, "id", "plan-" + name);
     set_attribute(pair, "name", name);
   }
-  set_attribute(pair, "value", value);
+  return pair;
+}
+
+inline void set_pair(pugi::xml_node block, const std::string& name, const std::string& value) {
+  set_attribute(pair_in(block, name), "value", value);
 }
 
 }  // namespace mainstay::forecast

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "core/base/format.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 
@@ -12,7 +13,9 @@ namespace mainstay::healing {
 
 Attribute attribute_of(const model::HealingStep& step) {
   if (step.kind == model::HealingStep::Kind::ban) {
-    return {formatted("fail-count-{}#{}_0", step.resource, model::kFlappingTask), "INFINITY"};
+    return {
+        cib::fail_count_name(cib::failure_key(step.resource, model::kFlappingTask, Duration{0})),
+        cib::kFatalFailCount};
   }
   return {
       std::string(model::kHealingPrefix) + step.resource,

@@ -201,14 +201,14 @@ BoothSite find_booth_site(const cib::Document& cib, const std::string& conf_path
   const pugi::xml_node service =
       cib_edit::section(cib, "resources").find_node([&](const pugi::xml_node& node) {
         return is_of_type(node, "booth-site") &&
-               cib_edit::nvpair_value(node, "instance_attributes", "config") == conf_path;
+               cib_edit::parameter_of(cib, node, "config") == conf_path;
       });
   BoothSite site{.service = cib_edit::id_of(service), .address_resource = "", .address = ""};
   const bool is_grouped = service.parent().name() == std::string_view("group");
   const auto members = cib_edit::primitives_of(is_grouped ? service.parent() : pugi::xml_node());
   for (const pugi::xml_node& member : members) {
     if (is_of_type(member, "IPaddr2")) {
-      site.address = cib_edit::nvpair_value(member, "instance_attributes", "ip");
+      site.address = cib_edit::parameter_of(cib, member, "ip");
       site.address_resource = members.size() == 2 ? cib_edit::id_of(member) : "";
     }
   }

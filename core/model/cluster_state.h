@@ -15,6 +15,7 @@
 
 #include "core/base/time.h"
 #include "core/model/agent_name.h"
+#include "core/model/cluster_settings.h"
 #include "core/model/constraints.h"
 #include "core/model/erasure.h"
 #include "core/model/node_map.h"
@@ -27,40 +28,15 @@ namespace mainstay::model {
 
 enum class Variant { primitive, group, clone, bundle };
 
-struct ClusterOptions {
-  bool fencing_enabled = true;
-  bool symmetric = true;
-  bool maintenance_mode = false;
-  bool start_failure_is_fatal = true;
-  bool startup_fencing = true;
-  bool fence_remote_without_quorum = false;
-  bool stop_all_resources = false;
-  bool stop_removed_resources = true;
-  bool cancel_removed_actions = true;
-  bool concurrent_fencing = true;
-  bool startup_probes = true;
-  bool shutdown_lock = false;
-  bool self_healing = false;
+/// The settings as they apply to this partition, and its state.
+struct ClusterOptions : ClusterSettings {
   bool have_quorum = false;
   bool have_watchdog = false;
   bool have_fencing_device = false;
   bool have_unfencing = false;
   bool have_remotes = false;
-  QuorumPolicy quorum_policy = QuorumPolicy::stop;
-  Duration fencing_timeout{60'000};
-  std::string fencing_action = "reboot";
-  std::string placement_strategy = "default";
   std::string dc_id;
   std::string feature_set;
-  std::string cluster_name;
-  std::string health_strategy;
-  int health_base = 0;
-  int health_red = 0;
-  int health_yellow = 0;
-  int health_green = 0;
-  Duration node_pending_timeout{0};
-  Duration shutdown_lock_limit{0};
-  Duration priority_fencing_delay{0};
   /// Fencing is wanted, and nothing could carry it out: nothing may start.
   bool lacks_fencing() const { return fencing_enabled && !have_fencing_device && !have_watchdog; }
 };

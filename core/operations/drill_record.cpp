@@ -20,10 +20,6 @@ using cib_edit::kDrillAttribute;
 /// The record of a release that spells the standby as cib_edit::kProcedureStandby.
 constexpr const char* kOwnStandbyRecord = "standby own";
 
-std::string attribute_of(const cib::Document& cib, const std::string& node, const char* name) {
-  return cib_edit::nvpair_value(cib_edit::find_node(cib, node), "instance_attributes", name);
-}
-
 Result<CibChange> set_on_node(const cib::Document& cib, const std::string& node,
                               const Options& values) {
   return cib_edit::set_attributes(cib, {cib_edit::AttributePlace::Section::nodes, node, ""},
@@ -81,7 +77,7 @@ const char* fault_name(Fault fault) {
 
 std::optional<DrillTarget> drill_record(const cib::Document& cib) {
   for (const std::string& node : cib_edit::node_names(cib)) {
-    const std::string value = attribute_of(cib, node, kDrillAttribute);
+    const std::string value = cib_edit::permanent_attribute(cib, node, kDrillAttribute);
     std::string_view rest = value;
     const std::string_view name = take_until(rest, ' ');
     for (const Fault fault : {Fault::resource, Fault::standby, Fault::fence}) {
@@ -107,8 +103,8 @@ Result<CibChange> end_fault(const cib::Document& cib, const model::ClusterState&
                             const DrillTarget& target) {
   if (target.fault == Fault::standby) {
     const bool is_confirmed =
-        attribute_of(cib, target.node, kDrillAttribute) == kOwnStandbyRecord &&
-        attribute_of(cib, target.node, "standby") != cib_edit::kProcedureStandby;
+        cib_edit::permanent_attribute(cib, target.node, kDrillAttribute) == kOwnStandbyRecord &&
+        cib_edit::permanent_attribute(cib, target.node, "standby") != cib_edit::kProcedureStandby;
     return is_confirmed ? CibChange{} : set_on_node(cib, target.node, {{"standby", ""}});
   }
   if (target.fault == Fault::fence || !cib_edit::find_resource(cib, target.resource)) {

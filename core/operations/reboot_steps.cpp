@@ -48,8 +48,7 @@ std::string record_value(const RebootRecord& record) {
 
 /// A value that is missing or has no known stage gives RebootStage::done.
 RebootRecord stored_record(const cib::Document& cib, const std::string& node) {
-  const std::string value = cib_edit::nvpair_value(cib_edit::find_node(cib, node),
-                                                   "instance_attributes", kRebootAttribute);
+  const std::string value = cib_edit::permanent_attribute(cib, node, kRebootAttribute);
   std::string_view rest = value;
   const auto* const stage =
       std::find(kStageNames.begin(), kStageNames.end() - 1, take_until(rest, ' '));
@@ -123,8 +122,7 @@ Result<cib_edit::CibChange> store_records(const cib::Document& cib,
     Options values = {{kRebootAttribute, record_value(record)}};
     const bool is_confirmed =
         old.has_own_standby &&
-        cib_edit::nvpair_value(cib_edit::find_node(cib, record.node), "instance_attributes",
-                               "standby") != cib_edit::kProcedureStandby;
+        cib_edit::permanent_attribute(cib, record.node, "standby") != cib_edit::kProcedureStandby;
     if (record.stage == RebootStage::draining) {
       values["standby"] = record.has_own_standby ? cib_edit::kProcedureStandby : "on";
     } else if (holds_standby(old.stage) && !holds_standby(record.stage) && !old.keeps_standby &&

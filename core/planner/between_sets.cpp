@@ -8,6 +8,7 @@
 #include "core/cib/evidence.h"
 #include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
+#include "core/cib/settings.h"
 #include "core/planner/rules.h"
 
 namespace mainstay::planner {
@@ -110,7 +111,7 @@ ByNode stops_before_moves(const Draft& draft) {
 Waits for_capacity(const Draft& draft) {
   Indices uncounted = draft.unfinished(is_change);
   if (uncounted.empty() ||
-      cib::cluster_option(draft.document(), "placement-strategy") == "default") {
+      cib::Settings(draft.document()).cluster().placement_strategy == "default") {
     return {};
   }
   std::erase_if(uncounted, [&](std::size_t index) {

@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 
 namespace mainstay::planner {
 namespace {
@@ -56,8 +57,7 @@ bool Draft::is_stopping_everything() const {
   if (document_.attribute("have-quorum") != "0" || !document_.attribute("quorum-awaited").empty()) {
     return false;
   }
-  const std::string policy = cib::cluster_option(document_, "no-quorum-policy");
-  return policy != "ignore" && policy != "freeze";
+  return cib::Settings(document_).cluster().stops_without_quorum();
 }
 
 const Unfinished* Draft::unfinished_at(std::size_t index) const {

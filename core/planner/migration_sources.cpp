@@ -5,6 +5,7 @@
 #include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
+#include "core/cib/settings.h"
 #include "core/cib/unseen_nodes.h"
 #include "core/planner/rules.h"
 
@@ -73,7 +74,7 @@ Waits for_migration_sources(const Draft& draft) {
     }
     if (Indices remedies = remedies_for(draft, migration.source, container); !remedies.empty()) {
       waits.push_back({Wait::Kind::preferred, early, std::move(remedies), kCause});
-    } else if (cib::fences_at_startup(document)) {
+    } else if (cib::Settings(document).cluster().fences_at_startup()) {
       waits.push_back(
           {Wait::Kind::forbidden,
            early,

@@ -12,6 +12,7 @@
 #include "core/cib/kept_failures.h"
 #include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
+#include "core/cib/settings.h"
 #include "core/cib/unseen_nodes.h"
 #include "core/planner/rules.h"
 
@@ -116,7 +117,7 @@ Indices doubtful_changes(const Draft& draft, Indices changes) {
   if (!alternative) {
     return changes;
   }
-  const bool has_capacity = cib::cluster_option(assumed, "placement-strategy") != "default";
+  const bool has_capacity = cib::Settings(assumed).cluster().placement_strategy != "default";
   using Change = std::tuple<Task::Kind, std::string_view, std::string_view>;
   const auto change_of = [has_capacity](const GraphAction& action) {
     const Task::Kind task = subject_of(action).kind();

@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/planner/rules.h"
 
 namespace mainstay::planner {
@@ -84,7 +85,7 @@ Waits for_unseen_remotes(const Draft& draft) {
     return {};
   }
   Remedies remedies = remedies_in(draft);
-  const bool is_cautious = cib::fences_at_startup(document);
+  const bool is_cautious = cib::Settings(document).cluster().fences_at_startup();
   const auto wait_of = [&](const Draft::Filter& is_meant) {
     return Wait{Wait::Kind::preferred,
                 draft.own_operations(is_meant),
@@ -124,7 +125,7 @@ Waits for_unseen_remotes(const Draft& draft) {
 /// Usually, the probes of such a host hold up the starts and promotions. But options can omit them.
 Waits for_unseen_hosts(const Draft& draft) {
   const std::vector<UnseenHost>& hosts = draft.situation().unseen_hosts;
-  if (hosts.empty() || !cib::fences_at_startup(draft.document())) {
+  if (hosts.empty() || !cib::Settings(draft.document()).cluster().fences_at_startup()) {
     return {};
   }
   const bool may_hide = cib::may_hide_resources(draft.document());

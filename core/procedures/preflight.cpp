@@ -11,6 +11,7 @@
 #include "core/base/number.h"
 #include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
@@ -306,8 +307,8 @@ Result<CheckReport> check_nodes(const Invocation& invocation, const Strings& wor
     scope->unprobed = "Not needed: all nodes are corosync members over the only link";
   }
   scope->needs_secret = at && !cib::remote_definitions(at->cib).empty();
-  scope->acts_alone |= at && scope->members.size() > 1 &&
-                       cib::cluster_option(at->cib, "no-quorum-policy") == "ignore";
+  scope->acts_alone |=
+      at && scope->members.size() > 1 && cib::Settings(at->cib).cluster().ignores_quorum();
   CheckReport report{.nodes = scope->nodes};
   Strings members = check_hosts(report, *scope, way);
   if (scope->members.empty() && at && at->cluster && words.empty()) {

@@ -2,13 +2,13 @@
 mainstay_library(scheduler
   SOURCES
     schedule.cpp setbacks.cpp simulator.cpp
-    read/bundles.cpp read/clock.cpp read/clones.cpp read/colocations.cpp read/constraints.cpp read/date.cpp
+    read/bundles.cpp read/clones.cpp read/colocations.cpp read/constraints.cpp
     read/digests.cpp read/fail_count.cpp read/failure_policy.cpp read/fenceable.cpp read/history_entry.cpp
     read/history_expiry.cpp read/history_finish.cpp read/history_migration.cpp read/history_owner.cpp
     read/history_read.cpp read/history_state.cpp read/locations.cpp read/lookup.cpp read/node_health.cpp
-    read/node_states.cpp read/nodes.cpp read/older_names.cpp read/operations.cpp read/options.cpp
-    read/orders.cpp read/reader.cpp read/remotes.cpp read/requirements.cpp read/resources.cpp read/rules.cpp
-    read/templates.cpp read/tickets.cpp read/upgrade.cpp read/xml.cpp
+    read/node_states.cpp read/nodes.cpp read/operations.cpp read/options.cpp
+    read/orders.cpp read/reader.cpp read/remotes.cpp read/requirements.cpp read/resources.cpp
+    read/tickets.cpp read/upgrade.cpp
     place/assign_clone.cpp place/assign_group.cpp place/assign_instances.cpp place/assign_primitive.cpp
     place/assignment.cpp place/bundle.cpp place/colocation.cpp place/colocation_effect.cpp
     place/colocation_lists.cpp place/colocation_pull.cpp place/instance_order.cpp place/node_criteria.cpp

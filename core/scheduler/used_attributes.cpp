@@ -8,6 +8,8 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/failures.h"
+
 namespace mainstay::scheduler {
 namespace {
 
@@ -16,7 +18,7 @@ using namespace std::string_view_literals;
 constexpr std::array kNodeControls{"standby"sv,        "maintenance"sv,
                                    "shutdown"sv,       "terminate"sv,
                                    "probe_complete"sv, "resource-discovery-enabled"sv};
-constexpr std::array kPrefixes{"#"sv, "master-"sv, "fail-count-"sv, "last-failure-"sv};
+constexpr std::array kPrefixes{"#"sv, "master-"sv, cib::kFailCountPrefix, cib::kLastFailurePrefix};
 
 }  // namespace
 

@@ -137,7 +137,7 @@ BANNED = [
      # The installed headers must stand alone. The other files are those of 0.1.0.
      ("core/base/number.h", "core/agent/mainstay_agent_", "tests/", 
       "core/agent/agent_call.cpp", "core/cib/document.cpp", "core/cib/duration.cpp", "core/cib/history.cpp", "core/cib/value_kind.cpp",
-      "core/scheduler/read/xml.cpp", "netlink/route_names.cpp", "ocf-compat/environment.cpp", "ocf-compat/metadata_parser.cpp",
+      "netlink/route_names.cpp", "ocf-compat/environment.cpp", "ocf-compat/metadata_parser.cpp",
       "plugins/apache/installation.cpp", "plugins/delay/delay_agent.cpp", "plugins/dummy/pacemaker_dummy.cpp",
       "plugins/filesystem/settings.cpp", "plugins/filesystem/users.cpp", "plugins/ipaddr2/settings.cpp", "plugins/ipsrcaddr/settings.cpp",
       "plugins/route/route_agent.cpp", "plugins/stateful/stateful_agent.cpp")),

@@ -25,7 +25,7 @@ Strings devices_naming(const cib::Document& cib, const std::string& node) {
     const pugi::xml_node resource = cib_edit::find_resource(cib, id);
     fencing::Device device;
     for (const char* name : {"pcmk_host_list", "pcmk_host_map"}) {
-      device.parameters[name] = cib_edit::nvpair_value(resource, "instance_attributes", name);
+      device.parameters[name] = cib_edit::parameter_of(cib, resource, name);
     }
     if (fencing::can_fence(device, node)) {
       ids.push_back(id);

@@ -3,12 +3,10 @@
 
 #include <algorithm>
 
-#include <pugixml.hpp>
-
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/cib/options.h"
-#include "core/cib_edit/cib_index.h"
+#include "core/cib/settings.h"
 
 namespace mainstay::report {
 namespace {
@@ -58,22 +56,22 @@ std::string description(const cib::Option& option) {
 std::string property_text(const cib::Document& cib, const Strings& names, DefaultValues defaults,
                           const Options& facts) {
   Options shown = defaults == DefaultValues::alone ? Options() : facts;
-  const pugi::xml_node configured =
-      defaults == DefaultValues::alone ? pugi::xml_node() : cib_edit::section(cib, "crm_config");
-  // A value with a rule applies only sometimes, so it is shown only if there is no other.
-  for (const bool has_rule : {false, true}) {
-    for (const pugi::xml_node group : configured.children("cluster_property_set")) {
-      if (group.child("rule").empty() == has_rule) {
-        continue;
-      }
-      for (const pugi::xml_node pair : group.children("nvpair")) {
-        shown.emplace(pair.attribute("name").value(), pair.attribute("value").value());
-      }
-    }
+  if (defaults != DefaultValues::alone) {
+    const model::Values configured = cib::Settings(cib).properties();
+    shown.insert(configured.begin(), configured.end());
   }
   for (const cib::Option& option : cib::options_of(cib::OptionOwner::cluster)) {
-    if (defaults != DefaultValues::no && !shown.contains(std::string(option.name))) {
-      shown.emplace(option.older.empty() ? option.name : option.older, option.fallback);
+    const std::string older(option.older.empty() ? option.name : option.older);
+    // The present name overrides the older one.
+    if (const auto present = shown.find(std::string(option.name)); present != shown.end()) {
+      if (shown.contains(older) || std::ranges::contains(names, older)) {
+        shown[older] = present->second;
+      }
+    } else if (defaults != DefaultValues::no) {
+      shown.emplace(older, option.fallback);
+    }
+    if (shown.contains(older) && std::ranges::contains(names, option.name)) {
+      shown.emplace(option.name, shown.at(older));
     }
   }
   std::string text = "Cluster Properties:\n";

@@ -6,8 +6,8 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/date.h"
 #include "core/cib_edit/cib_index.h"
-#include "core/scheduler/read/date.h"
 
 namespace mainstay::report {
 namespace {
@@ -18,7 +18,7 @@ RuleState state_by_years(const pugi::xml_node& spec, LocalTime now) {
   pugi::xml_document scratch;
   pugi::xml_node years = scratch.append_child("date_spec");
   const pugi::xml_attribute range = years.append_copy(spec.attribute("years"));
-  if (!range || scheduler::matches_date_spec(years, now)) {
+  if (!range || cib::matches_date_spec(years, now)) {
     return RuleState::not_in_effect;
   }
   const std::chrono::year_month_day today(
@@ -38,13 +38,12 @@ RuleState rule_state(const pugi::xml_node& rule, LocalTime now) {
   }
   const pugi::xml_node expression = dates.first().node();
   if (const pugi::xml_node spec = expression.child("date_spec")) {
-    return scheduler::matches_date_spec(spec, now) ? RuleState::in_effect
-                                                   : state_by_years(spec, now);
+    return cib::matches_date_spec(spec, now) ? RuleState::in_effect : state_by_years(spec, now);
   }
-  const auto start = scheduler::parse_date(expression.attribute("start").value(), now);
-  auto end = scheduler::parse_date(expression.attribute("end").value(), now);
+  const auto start = cib::parse_date(expression.attribute("start").value(), now);
+  auto end = cib::parse_date(expression.attribute("end").value(), now);
   if (const pugi::xml_node duration = expression.child("duration"); start && !end && duration) {
-    end = scheduler::add_duration(*start, duration);
+    end = cib::add_duration(*start, duration);
   }
   if (start && now.utc < start->utc) {
     return RuleState::not_yet;

@@ -6,6 +6,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
@@ -90,7 +91,7 @@ Result<std::string> tag_text(const cib::Document& cib, const Strings& ids) {
 }
 
 std::string acl_text(const cib::Document& cib) {
-  const bool enabled = cib::parse_boolean(cib_edit::property(cib, "enable-acl")).value_or(false);
+  const bool enabled = cib::Settings(cib).cluster().enable_acl;
   std::string text = enabled ? "ACLs are enabled\n\n"
                              : "ACLs are disabled, run 'mainstay acl enable' to enable\n\n";
   const pugi::xml_node acls = cib_edit::section(cib, "acls");

@@ -10,6 +10,7 @@
 #include "core/base/format.h"
 #include "core/base/number.h"
 #include "core/base/unix_time.h"
+#include "core/cib/failures.h"
 #include "core/model/operation_codes.h"
 #include "core/report/status/status_text.h"
 
@@ -131,8 +132,8 @@ std::vector<ResourceHistory> histories(const ClusterState& state, int node, cons
 }
 
 std::vector<std::pair<std::string, std::string>> shown_attributes(const NodeState& node) {
-  constexpr std::array<std::string_view, 6> kHidden = {"#",       "shutdown",    "terminate",
-                                                       "standby", "fail-count-", "last-failure-"};
+  constexpr std::array<std::string_view, 6> kHidden = {
+      "#", "shutdown", "terminate", "standby", cib::kFailCountPrefix, cib::kLastFailurePrefix};
   std::vector<std::pair<std::string, std::string>> shown;
   for (const auto& attribute : node.attributes) {
     if (std::none_of(kHidden.begin(), kHidden.end(), [&](std::string_view hidden) {

@@ -7,6 +7,7 @@
 
 #include "core/base/json.h"
 #include "core/cib/options.h"
+#include "core/cib/settings.h"
 #include "core/forecast/fencing_forecast.h"
 #include "core/report/status/resource_tree.h"
 #include "core/report/status/status_view.h"
@@ -25,7 +26,7 @@ Json constraint_row(const pugi::xml_node& constraint, LocalTime now);
 
 /// The values in the sets of `owner` that have this tag. The result is marked as incomplete if
 /// rules, references, a template or a repeated name also determine the values.
-Json settings_of(const pugi::xml_node& owner, const char* set_tag);
+Json settings_of(const cib::Settings& settings, const pugi::xml_node& owner, const char* set_tag);
 
 /// The names, types, defaults and descriptions of the options.
 Json option_rows(cib::OptionOwner owner);

@@ -4,6 +4,7 @@
 
 #include "core/base/format.h"
 #include "core/base/secrets.h"
+#include "core/cib/settings.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/report/ui/parts.h"
 #include "core/report/ui/views.h"
@@ -40,24 +41,25 @@ Json attribute_values(const pugi::xml_node& element) {
   return values;
 }
 
-Json settings_of(const pugi::xml_node& owner, const char* set_tag) {
+Json settings_of(const cib::Settings& settings, const pugi::xml_node& owner, const char* set_tag) {
+  const model::Values effective = owner.name() == std::string_view("crm_config")
+                                      ? settings.properties()
+                                      : settings.values_of(owner, set_tag);
   Options values;
+  for (const auto& [name, value] : effective) {
+    values.emplace(name, holds_secret(name, value) ? kHiddenSecret : value);
+  }
+  // Anything else in the sets is a rule, a reference or an overridden value.
   bool is_complete = !owner.attribute("template");
+  std::size_t written = 0;
   for (const pugi::xml_node set : owner.children(set_tag)) {
-    if (set.child("rule") || set.attribute("id-ref")) {
-      is_complete = false;
-      continue;
-    }
-    for (const pugi::xml_node pair : set.children("nvpair")) {
-      const std::string name = pair.attribute("name").value();
-      const std::string value = pair.attribute("value").value();
-      const bool is_new =
-          !name.empty() &&
-          values.emplace(name, holds_secret(name, value) ? kHiddenSecret : value).second;
-      is_complete = is_complete && is_new;
+    is_complete = is_complete && !set.attribute("id-ref");
+    for (const pugi::xml_node child : set.children()) {
+      is_complete = is_complete && child.attribute("name") && !child.attribute("id-ref");
+      ++written;
     }
   }
-  return {{"values", values}, {"complete", is_complete}};
+  return {{"values", values}, {"complete", is_complete && written == values.size()}};
 }
 
 Json option_rows(cib::OptionOwner owner) {
@@ -77,6 +79,7 @@ Json option_rows(cib::OptionOwner owner) {
 
 Json policy_page(const cib_edit::Snapshot& at) {
   const auto section = [&](const char* name) { return cib_edit::section(at.cib, name); };
+  const cib::Settings settings(at.cib);
   Json constraints = Json::array();
   for (const pugi::xml_node constraint : section("constraints").children()) {
     if (constraint.type() == pugi::node_element) {
@@ -90,9 +93,9 @@ Json policy_page(const cib_edit::Snapshot& at) {
   return {{"constraints", std::move(constraints)},
           {"levels", levels},
           {"settings",
-           {{"cluster", settings_of(section("crm_config"), "cluster_property_set")},
-            {"resource", settings_of(section("rsc_defaults"), "meta_attributes")},
-            {"operation", settings_of(section("op_defaults"), "meta_attributes")}}},
+           {{"cluster", settings_of(settings, section("crm_config"), "cluster_property_set")},
+            {"resource", settings_of(settings, section("rsc_defaults"), "meta_attributes")},
+            {"operation", settings_of(settings, section("op_defaults"), "meta_attributes")}}},
           {"options",
            {{"cluster", option_rows(cib::OptionOwner::cluster)},
             {"resource", option_rows(cib::OptionOwner::resource)},

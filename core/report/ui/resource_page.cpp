@@ -6,6 +6,8 @@
 #include <pugixml.hpp>
 
 #include "core/base/secrets.h"
+#include "core/cib/failures.h"
+#include "core/cib/settings.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/forecast/replicas.h"
 #include "core/report/plan/dependencies.h"
@@ -79,7 +81,7 @@ Json replication_rows(const model::ClusterState& state, const ResourceTree& tree
                               [&](int each) { return is_its_score(tree.at(each).id); })) {
         scores.push_back(value);
       } else if (!name.starts_with('#') && !name.starts_with("master-") &&
-                 !name.starts_with("fail-count-") && !name.starts_with("last-failure-")) {
+                 !cib::is_failure_attribute(name)) {
         attributes[name] = holds_secret(name, value) ? kHiddenSecret : value;
       }
     }
@@ -107,11 +109,12 @@ Json detail_rows(const StatusView& view, const ResourceTree& tree, int index) {
   return rows;
 }
 
-Json operation_rows(const pugi::xml_node& element) {
+Json operation_rows(const cib::Settings& settings, const pugi::xml_node& element) {
   Json rows = Json::array();
   for (const pugi::xml_node op : element.child("operations").children("op")) {
     Json values = attribute_values(op);
-    const std::string level = cib_edit::nvpair_value(op, "instance_attributes", "OCF_CHECK_LEVEL");
+    const std::string level =
+        cib::value_in(settings.values_of(op, "instance_attributes"), "OCF_CHECK_LEVEL");
     if (!level.empty()) {
       values["OCF_CHECK_LEVEL"] = level;
     }
@@ -168,16 +171,17 @@ Result<Json> resource_page(const cib_edit::Snapshot& at, const StatusView& view,
   const auto explained = explain(view.state, is_primitive ? id : tree.at(tree.top_of(index)).id,
                                  view.cluster.private_attributes, &view.cluster);
   const pugi::xml_node element = cib_edit::find_resource(at.cib, id);
+  const cib::Settings settings(at.cib);
   return Json{
       {"placement", placement_rows(view.state, tree, index)},
       {"replication", replication_rows(view.state, tree, tree.top_of(index))},
       {"details", detail_rows(view, tree, index)},
       {"explanations", explained ? parse_json(explanation_json(*explained)) : Json::array()},
       {"graph", parse_json(*graph)},
-      {"parameters", settings_of(element, "instance_attributes")},
-      {"meta", settings_of(element, "meta_attributes")},
+      {"parameters", settings_of(settings, element, "instance_attributes")},
+      {"meta", settings_of(settings, element, "meta_attributes")},
       {"meta_options", option_rows(cib::OptionOwner::resource)},
-      {"operations", operation_rows(element)},
+      {"operations", operation_rows(settings, element)},
       {"operation_options", option_rows(cib::OptionOwner::operation)},
       {"constraints", constraints_around(at, view.state, tree, tree.top_of(index))}};
 }

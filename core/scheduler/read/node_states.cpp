@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/cib/failures.h"
 #include "core/cib/node_state.h"
 #include "core/cib/status.h"
 #include "core/scheduler/read/parts.h"
@@ -80,10 +81,11 @@ void read_transient(Reading& reading, int index, pugi::xml_node state) {
   read_blocks(state.child("transient_attributes"), "instance_attributes", reading.ids, context,
               values);
   for (const auto& [name, value] : values) {
-    if (name.starts_with("fail-count-")) {
-      node.fail_counts[name.substr(11)] = parse_score(value);
-    } else if (name.starts_with("last-failure-")) {
-      node.last_failures[name.substr(13)] = std::strtoll(value.c_str(), nullptr, 10);
+    if (name.starts_with(cib::kFailCountPrefix)) {
+      node.fail_counts[name.substr(cib::kFailCountPrefix.size())] = parse_score(value);
+    } else if (name.starts_with(cib::kLastFailurePrefix)) {
+      node.last_failures[name.substr(cib::kLastFailurePrefix.size())] =
+          std::strtoll(value.c_str(), nullptr, 10);
     }
     node.attributes[name] = value;
     reading.state.options.have_watchdog |= name == "#watchdog";

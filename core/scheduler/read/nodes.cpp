@@ -50,24 +50,6 @@ bool natural_less(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-void identify(const Reading& reading, model::NodeState& node) {
-  node.attributes["#uname"] = node.name;
-  node.attributes["#id"] = node.id;
-  node.attributes["#is_dc"] = node.is_dc ? "true" : "false";
-  if (!reading.state.options.cluster_name.empty()) {
-    node.attributes["#cluster-name"] = reading.state.options.cluster_name;
-  }
-}
-
-void name_site(const Reading& reading, model::NodeState& node) {
-  const auto site = node.attributes.find("site-name");
-  const std::string& name =
-      site != node.attributes.end() ? site->second : reading.state.options.cluster_name;
-  if (!name.empty()) {
-    node.attributes.emplace("#site-name", name);
-  }
-}
-
 void read_nodes(Reading& reading) {
   for (const pugi::xml_node xml : reading.configuration.child("nodes").children("node")) {
     model::NodeState node;
@@ -84,12 +66,13 @@ void read_nodes(Reading& reading) {
     node.is_dc = node.id == reading.state.options.dc_id;
     RuleContext context = reading.rule_context();
     node.attributes["#kind"] = node.type == model::NodeType::remote ? "remote" : "cluster";
-    identify(reading, node);
+    cib::identify_node(node.name, node.id, node.is_dc, reading.state.options.cluster_name,
+                       node.attributes);
     context.node_attributes = &node.attributes;
     model::Values values;
     read_blocks(xml, "instance_attributes", reading.ids, context, values);
     node.attributes.insert(values.begin(), values.end());
-    name_site(reading, node);
+    cib::name_site(reading.state.options.cluster_name, node.attributes);
     read_blocks(xml, "utilization", reading.ids, context, node.utilization);
     reading.node_by_name.emplace(node.name, reading.node_count());
     reading.state.nodes.push_back(std::move(node));

@@ -67,22 +67,12 @@ void read_origin(Reading& reading, model::Operation& operation) {
 
 }  // namespace
 
-void add_attributes(pugi::xml_node xml, std::initializer_list<std::string_view> others,
-                    Values& into) {
-  for (const pugi::xml_attribute attribute : xml.attributes()) {
-    const std::string_view name = attribute.name();
-    if (std::find(others.begin(), others.end(), name) == others.end()) {
-      into.try_emplace(name, attribute.value());
-    }
-  }
-}
-
 void read_operations(Reading& reading, pugi::xml_node xml, Resource& resource) {
-  const Defaults& defaults = reading.operation_defaults;
+  const cib::Defaults& defaults = reading.operation_defaults;
   for (const pugi::xml_node raw : reading.ids.resolve(xml.child("operations")).children("op")) {
     const pugi::xml_node op = reading.ids.resolve(raw);
     model::Operation operation;
-    add_attributes(op, {"id"}, operation.meta);
+    cib::add_attributes(op, {"id"}, operation.meta);
     // Of these only its own attributes count, not what op_defaults and blocks add below.
     const auto own = [&](std::string_view name) {
       const auto found = operation.meta.find(name);

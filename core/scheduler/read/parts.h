@@ -31,9 +31,9 @@ struct Reading {
       upgraded;  ///< where the configuration is if that in `cib` is of an older schema
   pugi::xml_node configuration;
   Clock clock;
-  IdIndex ids;
-  Defaults resource_defaults;
-  Defaults operation_defaults;
+  cib::References ids;
+  cib::Defaults resource_defaults;
+  cib::Defaults operation_defaults;
   std::shared_ptr<const model::OperationDefaults> shared_operation_defaults;  ///< once needed
   model::ClusterState state;
   NameIndex resource_by_id;
@@ -85,10 +85,6 @@ struct RemoteConnection {
 
 void read_options(Reading& reading);
 void read_nodes(Reading& reading);
-/// What rules know of every node: its name, whether it leads, the cluster's name.
-void identify(const Reading& reading, model::NodeState& node);
-/// The site, unless a node says it, is named after the cluster. Once its attributes are known.
-void name_site(const Reading& reading, model::NodeState& node);
 void read_resources(Reading& reading);
 void read_requirements(Reading& reading);
 /// Of those that were added later: from this index on.
@@ -114,12 +110,11 @@ void read_colocation(Reading& reading, pugi::xml_node xml);
 void read_ticket_constraint(Reading& reading, pugi::xml_node xml);
 
 /// A copy of a primitive with what it takes over from its template; itself if it has none.
-pugi::xml_node merge_template(Reading& reading, pugi::xml_node primitive);
+inline pugi::xml_node merge_template(Reading& reading, pugi::xml_node primitive) {
+  return cib::merge_template(primitive, reading.ids, reading.expanded);
+}
 /// Builds a resource element and everything in it; its index.
 int build_resource(Reading& reading, pugi::xml_node xml, int parent);
-/// The element's own attributes, but for those that are no meta attributes.
-void add_attributes(pugi::xml_node xml, std::initializer_list<std::string_view> others,
-                    model::Values& into);
 void read_operations(Reading& reading, pugi::xml_node xml, model::Resource& resource);
 /// What a clone's meta attributes say, for what it holds.
 void read_clone(Reading& reading, pugi::xml_node cloned, model::Resource& clone);

@@ -23,26 +23,15 @@ bool is_connection(pugi::xml_node xml) {
 /// The guest that a primitive's meta attributes define; an empty node if none.
 RemoteConnection guest_of(pugi::xml_node primitive) {
   RemoteConnection guest;
-  // Neither rules nor references count here.
-  for (const pugi::xml_node block : primitive.children("meta_attributes")) {
-    for (const pugi::xml_node pair : block.children("nvpair")) {
-      const std::string_view name = attr_view(pair, "name");
-      const std::string_view value = attr_view(pair, "value");
-      if (name == "remote-node") {
-        guest.node = value;
-      } else if (name == "remote-addr") {
-        guest.address = value;
-      } else if (name == "remote-port") {
-        guest.port = value;
-      } else if (name == "remote-connect-timeout") {
-        guest.start_timeout = value;
-      } else if (name == "remote-allow-migrate") {
-        guest.allow_migrate = value;
-      } else if (name == "is-managed") {
-        guest.is_managed = value;
-      }
-    }
+  guest.node = cib::guest_option(primitive, "remote-node");
+  if (guest.node.empty()) {
+    return guest;
   }
+  guest.address = cib::guest_option(primitive, "remote-addr");
+  guest.port = cib::guest_option(primitive, "remote-port");
+  guest.start_timeout = cib::guest_option(primitive, "remote-connect-timeout");
+  guest.allow_migrate = cib::guest_option(primitive, "remote-allow-migrate");
+  guest.is_managed = cib::guest_option(primitive, "is-managed");
   guest.container = attr(primitive, "id");
   return guest;
 }
@@ -265,9 +254,10 @@ void read_remote_state(Reading& reading, int index, pugi::xml_node state) {
     node.unclean = false;
     node.unseen = false;
   }
-  identify(reading, node);
+  cib::identify_node(node.name, node.id, node.is_dc, reading.state.options.cluster_name,
+                     node.attributes);
   read_transient(reading, index, state);
-  name_site(reading, node);
+  cib::name_site(reading.state.options.cluster_name, node.attributes);
   const auto flag = [&](const char* name) { return read_bool(node.attributes, name, false); };
   const auto shutdown = node.attributes.find("shutdown");
   node.shutdown = node.shutdown || (shutdown != node.attributes.end() && shutdown->second != "0");

@@ -92,10 +92,8 @@ void Builder::read_common(Resource& resource) const {
   resource.allow_migrate =
       read_bool(resource.meta, "allow-migrate", resource.is_remote && get("container").empty());
   resource.multiple_active = read_multiple_active(get("multiple-active"));
-  resource.managed = !options.maintenance_mode && (get("is-managed") == "default" ||
-                                                   read_bool(resource.meta, "is-managed", true));
   resource.maintenance = options.maintenance_mode || read_bool(resource.meta, "maintenance", false);
-  resource.managed = resource.managed && !resource.maintenance;
+  resource.managed = !options.maintenance_mode && !cib::says_unmanaged(resource.meta);
   const std::string& threshold = get("migration-threshold");
   const int limit = threshold.empty() ? model::kInfinity : parse_score(threshold, model::kInfinity);
   resource.migration_threshold = limit < 0 ? 1 : limit;  // the first failure is one too many
@@ -180,15 +178,11 @@ int Builder::build(pugi::xml_node raw, int parent, const std::string& suffix,
   resource.known_on = {reading.node_count(), false};
   RuleContext context = reading.rule_context();
   context.agent = &resource.agent;
-  add_attributes(xml, {"id", "class", "provider", "type", "template", "description"},
-                 resource.meta);
-  read_blocks(xml, "meta_attributes", reading.ids, context, resource.meta);
+  cib::read_own_meta(xml, reading.ids, context, resource.meta);
   if (resource.variant != Variant::primitive) {
     resource.explicit_meta = resource.meta;
   }
-  resource.meta.insert(explicit_meta.begin(), explicit_meta.end());
-  reading.resource_defaults.add(context, resource.meta);
-  resource.meta.insert(inherited.begin(), inherited.end());
+  cib::inherit_meta(explicit_meta, reading.resource_defaults, context, inherited, resource.meta);
   resource.promotable =
       tag == "master" || (tag == "clone" && read_bool(resource.meta, "promotable", false));
   if (resource.promotable && parent < 0 && cannot_be_promoted(reading, clone_child(xml))) {

@@ -9,21 +9,13 @@
 #include <algorithm>
 #include <set>
 
+#include "core/cib/older_names.h"
 #include "core/scheduler/read/xml.h"
 
 namespace mainstay::scheduler {
 namespace {
 
 using Ids = std::set<std::string, std::less<>>;
-
-/// Schemas of before Pacemaker 2.0: "pacemaker-2.10", "transitional-0.6"; without a version it is
-/// new.
-bool has_older_names(const std::string& schema) {
-  constexpr int kFirstOfNow = 3;
-  const auto dash = schema.rfind('-');
-  return dash != std::string::npos &&
-         parse_int(std::string_view(schema).substr(dash + 1), kFirstOfNow) < kFirstOfNow;
-}
 
 bool has_dropped_class(pugi::xml_node xml) {
   const char* agent_class = xml.attribute("class").value();
@@ -100,13 +92,13 @@ void drop_unsupported(pugi::xml_node configuration) {
 
 pugi::xml_node upgraded_configuration(pugi::xml_node cib, pugi::xml_document& into) {
   const pugi::xml_node written = cib.child("configuration");
-  const bool older = has_older_names(attr(cib, "validate-with"));
+  const bool older = cib::has_older_names(cib);
   if (!older && !has_dropped(written.child("resources"))) {
     return written;
   }
   const pugi::xml_node copy = into.append_copy(written);
   if (older) {
-    translate_older_names(copy);
+    cib::translate_older_names(copy);
   }
   drop_unsupported(copy);
   return copy;

@@ -10,7 +10,4 @@ namespace mainstay::scheduler {
 /// changed, or a copy in `into`.
 pugi::xml_node upgraded_configuration(pugi::xml_node cib, pugi::xml_document& into);
 
-/// The names of before Pacemaker 2.0, in place; see upgrade.cpp.
-void translate_older_names(pugi::xml_node configuration);
-
 }  // namespace mainstay::scheduler

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <gtest/gtest.h>
 
+#include "core/cib/date.h"
 #include "core/crm_tools/dates.h"
-#include "core/scheduler/read/date.h"
 
 namespace mainstay::cli::crm {
 namespace {
 
 LocalTime moment(const std::string& text) {
-  return scheduler::parse_date(text, {.utc = {}, .offset = std::chrono::hours(1)}).value();
+  return cib::parse_date(text, {.utc = {}, .offset = std::chrono::hours(1)}).value();
 }
 
 TEST(Iso8601, WritesADateInEachForm) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/report/config/rule_state.h"
 
-#include "core/scheduler/read/date.h"
+#include "core/cib/date.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::report {
@@ -14,7 +14,7 @@ RuleState at(const std::string& date, const std::string& expressions) {
                           .xml = "<cluster_property_set id='s'><rule id='r'>" + expressions +
                                  "</rule></cluster_property_set>"});
   cib_edit::must_apply(cib, change);
-  const auto now = scheduler::parse_date(date, LocalTime{});
+  const auto now = cib::parse_date(date, LocalTime{});
   EXPECT_TRUE(now) << date;
   return rule_state(cib, "r", now.value_or(LocalTime{}));
 }

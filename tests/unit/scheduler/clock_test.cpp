@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a plan makes depend on the time: the plan itself names the moment at which it becomes
 // another, and until then it is the same.
-#include "core/scheduler/read/clock.h"
+#include "core/cib/clock.h"
 
 #include <gmock/gmock.h>
 
@@ -18,6 +18,11 @@
 
 namespace mainstay::scheduler {
 namespace {
+
+using cib::after;
+using cib::Clock;
+using cib::Second;
+using cib::second_of;
 
 /// 2023-11-14 22:13:20 UTC, a Tuesday.
 constexpr std::chrono::seconds kStartDate{1'700'000'000};

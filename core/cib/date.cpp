@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/scheduler/read/date.h"
+#include "core/cib/date.h"
 
 #include <algorithm>
 #include <array>
@@ -7,9 +7,10 @@
 #include <ctime>
 #include <string_view>
 
-#include "core/scheduler/read/xml.h"
+#include "core/cib/tree.h"
+#include "core/cib/value_kind.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 namespace {
 
 using std::chrono::days;
@@ -223,7 +224,7 @@ Seconds end_of_range(const DateField& field, std::string_view range, Seconds fro
 Seconds next_chance(pugi::xml_node spec, Seconds from) {
   Seconds chance = from;
   for (const DateField& field : kDateFields) {
-    const std::string_view range = attr_view(spec, field.name);
+    const std::string_view range = value_of(spec, field.name);
     if (!range.empty() && !field.holds(range, from)) {
       chance = std::max(chance, field.next(from));
     }
@@ -267,7 +268,7 @@ std::optional<LocalTime> next_change_of(pugi::xml_node date_spec, const LocalTim
   std::optional<Seconds> change;
   if (matches_date_spec(date_spec, moment)) {
     for (const DateField& field : kDateFields) {
-      if (const std::string_view range = attr_view(date_spec, field.name); !range.empty()) {
+      if (const std::string_view range = value_of(date_spec, field.name); !range.empty()) {
         const Seconds end = end_of_range(field, range, from);
         change = std::min(change.value_or(end), end);
       }
@@ -288,7 +289,7 @@ LocalTime next_midnight(const LocalTime& moment) {
 }
 
 LocalTime add_duration(const LocalTime& start, pugi::xml_node duration) {
-  const auto get = [&](const char* name) { return parse_int(attr_view(duration, name), 0); };
+  const auto get = [&](const char* name) { return parse_int(value_of(duration, name), 0); };
   const Seconds from = shown(start);
   sys_days day = std::chrono::floor<days>(from);
   const seconds time = from - day;
@@ -306,4 +307,4 @@ LocalTime add_duration(const LocalTime& start, pugi::xml_node duration) {
       start.offset);
 }
 
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The time, for all decisions that depend on it. Private to this directory.
+// The time, for all decisions that depend on it.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 #include "core/base/time.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 
 /// Seconds since the Unix epoch, as a CIB's stamps.
 using Second = std::int64_t;
@@ -41,12 +41,15 @@ class Clock {
 
   /// When the first of the answers becomes another; nothing: they stay.
   std::optional<WallTime> next_change() const;
+  /// Whether all answers so far are also those of that moment. In doubt, they are not.
+  bool holds_at(const LocalTime& moment) const;
 
  private:
   void note(Second moment);
 
   LocalTime now_;
+  bool was_read_ = false;
   std::optional<Second> next_;
 };
 
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/scheduler/read/clock.h"
+#include "core/cib/clock.h"
 
 #include <algorithm>
 #include <limits>
 
 #include "core/base/unix_time.h"
-#include "core/scheduler/read/date.h"
+#include "core/cib/date.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 
 Second second_of(const LocalTime& moment) {
   return to_unix_seconds(moment.utc);
@@ -22,6 +22,7 @@ Second after(Second moment, Duration time) {
 }
 
 bool Clock::reached(Second moment) {
+  was_read_ = true;
   if (second_of(now_) >= moment) {
     return true;
   }
@@ -30,6 +31,7 @@ bool Clock::reached(Second moment) {
 }
 
 std::optional<LocalTime> Clock::date(const std::string& text) {
+  was_read_ = true;
   const auto today = parse_date(text, now_);
   const auto tomorrow = parse_date(text, {now_.utc + std::chrono::days(1), now_.offset});
   if (today && tomorrow && today->utc != tomorrow->utc) {
@@ -48,6 +50,7 @@ std::optional<Duration> Clock::until_next(const std::string& origin, Duration in
 }
 
 bool Clock::matches(pugi::xml_node date_spec) {
+  was_read_ = true;
   if (const auto change = next_change_of(date_spec, now_)) {
     note(second_of(*change));
   }
@@ -58,6 +61,11 @@ void Clock::note(Second moment) {
   next_ = std::min(next_.value_or(moment), moment);
 }
 
+bool Clock::holds_at(const LocalTime& moment) const {
+  return !was_read_ || (moment.offset == now_.offset && second_of(moment) >= second_of(now_) &&
+                        (!next_ || second_of(moment) < *next_));
+}
+
 std::optional<WallTime> Clock::next_change() const {
   constexpr Second kNever =
       std::chrono::duration_cast<std::chrono::seconds>(Duration::max()).count();
@@ -65,4 +73,4 @@ std::optional<WallTime> Clock::next_change() const {
                                   : std::nullopt;
 }
 
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib

@@ -1,64 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/scheduler/read/xml.h"
+#include "core/cib/attribute_sets.h"
 
 #include <strings.h>
 
 #include <algorithm>
-#include <array>
-#include <cctype>
-#include <charconv>
 #include <cstring>
 
 #include <boost/container/small_vector.hpp>
 
+#include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 
-std::string attr(pugi::xml_node node, const char* name) {
-  return node.attribute(name).value();
-}
-
-std::string_view attr_view(pugi::xml_node node, const char* name) {
-  return node.attribute(name).value();
-}
-
-bool attr_is(pugi::xml_node node, const char* name, const char* value) {
-  return std::strcmp(node.attribute(name).value(), value) == 0;
-}
-
-std::optional<bool> parse_bool(std::string_view text) {
-  return cib::parse_boolean(text);
-}
-
-bool read_bool(const model::Values& values, std::string_view name, bool fallback) {
-  const auto it = values.find(name);
-  return it == values.end() ? fallback : is_true(it->second);
-}
-
-int parse_int(std::string_view text, int fallback) {
-  int value = 0;
-  if (text.starts_with('+')) {
-    text.remove_prefix(1);
-  }
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error == std::errc::result_out_of_range) {
-    return text.starts_with('-') ? -model::kInfinity : model::kInfinity;
-  }
-  return error == std::errc() ? value : fallback;
-}
-
-int parse_score(std::string_view text, int fallback) {
-  if (text == "red") {
-    return -model::kInfinity;
-  }
-  if (text == "yellow" || text == "green") {
-    return 0;
-  }
-  return cib::parse_score(text).value_or(fallback);
-}
-
-pugi::xml_node IdIndex::find(const std::string& id) const {
+pugi::xml_node References::find(const std::string& id) const {
   if (nodes_.empty()) {
     struct Walker : pugi::xml_tree_walker {
       explicit Walker(std::unordered_map<std::string_view, pugi::xml_node>& into) : nodes(into) {}
@@ -78,7 +33,7 @@ pugi::xml_node IdIndex::find(const std::string& id) const {
   return it == nodes_.end() ? pugi::xml_node() : it->second;
 }
 
-pugi::xml_node IdIndex::resolve(pugi::xml_node node) const {
+pugi::xml_node References::resolve(pugi::xml_node node) const {
   const auto ref = node.attribute("id-ref");
   if (!ref) {
     return node;
@@ -89,7 +44,7 @@ pugi::xml_node IdIndex::resolve(pugi::xml_node node) const {
 
 namespace {
 
-void read_pairs(pugi::xml_node block, const IdIndex& ids, model::Values& into) {
+void read_pairs(pugi::xml_node block, const References& ids, model::Values& into) {
   boost::container::small_vector<std::pair<std::string_view, const char*>, 16> pairs;
   for (const pugi::xml_node raw : block.children("nvpair")) {
     const pugi::xml_node pair = ids.resolve(raw);
@@ -107,14 +62,14 @@ void read_pairs(pugi::xml_node block, const IdIndex& ids, model::Values& into) {
     if (::strcasecmp(value, "#default") == 0) {
       into.erase(name);  // as if nobody had said anything yet
     } else {
-      into.try_emplace(name, value);
+      into.try_emplace(name, ids.yields_set_ids ? block.attribute("id").value() : value);
     }
   }
 }
 
 }  // namespace
 
-void read_blocks(pugi::xml_node parent, const char* tag, const IdIndex& ids,
+void read_blocks(pugi::xml_node parent, const char* tag, const References& ids,
                  const RuleContext& context, model::Values& into, const std::string& first) {
   boost::container::small_vector<pugi::xml_node, 4> blocks;
   for (const pugi::xml_node child : parent.children(tag)) {
@@ -123,12 +78,12 @@ void read_blocks(pugi::xml_node parent, const char* tag, const IdIndex& ids,
   if (blocks.size() > 1) {
     std::reverse(blocks.begin(), blocks.end());  // of equal scores the last one counts
     std::stable_sort(blocks.begin(), blocks.end(), [&](pugi::xml_node a, pugi::xml_node b) {
-      const bool a_first = !first.empty() && attr(a, "id") == first;
-      const bool b_first = !first.empty() && attr(b, "id") == first;
+      const bool a_first = !first.empty() && value_of(a, "id") == first;
+      const bool b_first = !first.empty() && value_of(b, "id") == first;
       if (a_first != b_first) {
         return a_first;
       }
-      return parse_score(attr(a, "score")) > parse_score(attr(b, "score"));
+      return score_or(value_of(a, "score"), 0) > score_or(value_of(b, "score"), 0);
     });
   }
   for (const pugi::xml_node block : blocks) {
@@ -140,7 +95,7 @@ void read_blocks(pugi::xml_node parent, const char* tag, const IdIndex& ids,
   }
 }
 
-Defaults::Defaults(pugi::xml_node element, const IdIndex& ids) : element_(element), ids_(ids) {
+Defaults::Defaults(pugi::xml_node element, const References& ids) : element_(element), ids_(ids) {
   for (const pugi::xml_node block : element.children("meta_attributes")) {
     has_rules_ = has_rules_ || ids.resolve(block).child("rule");
   }
@@ -157,7 +112,7 @@ void Defaults::add(const RuleContext& context, model::Values& into) const {
   }
 }
 
-bool depends_on_node(pugi::xml_node parent, const char* tag, const IdIndex& ids) {
+bool depends_on_node(pugi::xml_node parent, const char* tag, const References& ids) {
   for (const pugi::xml_node child : parent.children(tag)) {
     const pugi::xml_node rule = ids.resolve(ids.resolve(child).child("rule"));
     if (rule &&
@@ -168,4 +123,64 @@ bool depends_on_node(pugi::xml_node parent, const char* tag, const IdIndex& ids)
   return false;
 }
 
-}  // namespace mainstay::scheduler
+void add_attributes(pugi::xml_node xml, std::initializer_list<std::string_view> others,
+                    model::Values& into) {
+  for (const pugi::xml_attribute attribute : xml.attributes()) {
+    const std::string_view name = attribute.name();
+    if (std::find(others.begin(), others.end(), name) == others.end()) {
+      into.try_emplace(name, attribute.value());
+    }
+  }
+}
+
+void read_own_meta(pugi::xml_node resource, const References& ids, const RuleContext& context,
+                   model::Values& into) {
+  add_attributes(resource, {"id", "class", "provider", "type", "template", "description"}, into);
+  read_blocks(resource, "meta_attributes", ids, context, into);
+}
+
+void inherit_meta(const model::Values& set_by_parents, const Defaults& defaults,
+                  const RuleContext& context, const model::Values& of_parent, model::Values& into) {
+  into.insert(set_by_parents.begin(), set_by_parents.end());
+  defaults.add(context, into);
+  into.insert(of_parent.begin(), of_parent.end());
+}
+
+bool says_unmanaged(const model::Values& meta) {
+  const auto managed = meta.find("is-managed");
+  const auto maintenance = meta.find("maintenance");
+  return (managed != meta.end() && managed->second != "default" && !is_true(managed->second)) ||
+         (maintenance != meta.end() && is_true(maintenance->second));
+}
+
+std::string_view guest_option(pugi::xml_node primitive, std::string_view name) {
+  std::string_view value;
+  for (const pugi::xml_node block : primitive.children("meta_attributes")) {
+    for (const pugi::xml_node pair : block.children("nvpair")) {
+      if (value_of(pair, "name") == name) {
+        value = value_of(pair, "value");
+      }
+    }
+  }
+  return value;
+}
+
+void identify_node(const std::string& name, const std::string& id, bool is_dc,
+                   const std::string& cluster_name, model::Values& into) {
+  into["#uname"] = name;
+  into["#id"] = id;
+  into["#is_dc"] = is_dc ? "true" : "false";
+  if (!cluster_name.empty()) {
+    into["#cluster-name"] = cluster_name;
+  }
+}
+
+void name_site(const std::string& cluster_name, model::Values& into) {
+  const auto site = into.find("site-name");
+  std::string name = site != into.end() ? site->second : cluster_name;
+  if (!name.empty()) {
+    into.emplace("#site-name", std::move(name));
+  }
+}
+
+}  // namespace mainstay::cib

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/scheduler/read/date.h"
+#include "core/cib/date.h"
 
 #include <gtest/gtest.h>
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 namespace {
 
 using std::chrono::hours;
@@ -124,4 +124,4 @@ TEST(AddDuration, KeepsTheDayOfTheYear) {
 }
 
 }  // namespace
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib

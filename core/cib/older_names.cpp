@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // The names and places that schemas below 3.0 (Pacemaker 1) had for the settings that the scheduler
 // reads. The result equals Pacemaker's upgrade to schema 3.0.
+#include "core/cib/older_names.h"
+
 #include <algorithm>
 #include <array>
 #include <span>
 #include <string>
 #include <string_view>
 
-#include "core/scheduler/read/upgrade.h"
-#include "core/scheduler/read/xml.h"
+#include "core/cib/tree.h"
+#include "core/cib/value_kind.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 namespace {
 
 /// The element whose meta attributes now have it.
@@ -108,14 +110,14 @@ void move_to(pugi::xml_node owner, pugi::xml_node pair) {
   pair.parent().remove_child(pair);
 }
 
-void apply(const Rewrite& rewrite, pugi::xml_node pair, const Owners& owners) {
+void apply_rewrite(const Rewrite& rewrite, pugi::xml_node pair, const Owners& owners) {
   if (rewrite.new_name.empty()) {
     pair.parent().remove_child(pair);
     return;
   }
   std::string value(rewrite.new_value);
   if (value.empty()) {
-    value = attr(pair, "value").substr(rewrite.value.ends_with(':') ? rewrite.value.size() : 0);
+    value = value_of(pair, "value").substr(rewrite.value.ends_with(':') ? rewrite.value.size() : 0);
   }
   pair.attribute("name") = std::string(rewrite.new_name).c_str();
   pair.attribute("value") = value.c_str();
@@ -129,13 +131,13 @@ void rewrite_blocks(pugi::xml_node parent, const char* tag, std::span<const Rewr
   for (const pugi::xml_node block : parent.children(tag)) {
     for (pugi::xml_node pair = block.child("nvpair"); pair;) {
       const pugi::xml_node next = pair.next_sibling("nvpair");
-      const std::string_view name = attr_view(pair, "name");
-      const std::string_view value = attr_view(pair, "value");
+      const std::string_view name = value_of(pair, "name");
+      const std::string_view value = value_of(pair, "value");
       const auto found = std::find_if(table.begin(), table.end(), [&](const Rewrite& rewrite) {
         return concerns(rewrite, name, value);
       });
       if (found != table.end()) {
-        apply(*found, pair, owners);
+        apply_rewrite(*found, pair, owners);
       }
       pair = next;
     }
@@ -144,11 +146,11 @@ void rewrite_blocks(pugi::xml_node parent, const char* tag, std::span<const Rewr
 
 /// The `requires` of an operation that starts the resource moves to the resource.
 void rewrite_operation(pugi::xml_node resource, pugi::xml_node op) {
-  const bool starts = attr_is(op, "name", "start") || attr_is(op, "name", "promote");
+  const bool starts = value_of(op, "name") == "start" || value_of(op, "name") == "promote";
   const Owners owners{starts ? resource : pugi::xml_node(), op};
   rewrite_blocks(op, "meta_attributes", kOperationOptions, owners);
   rewrite_blocks(op, "instance_attributes", kOperationParameters, owners);
-  if (const std::string need = attr(op, "requires"); !need.empty()) {
+  if (const std::string need = op.attribute("requires").value(); !need.empty()) {
     pugi::xml_node block = op.append_child("meta_attributes");
     pugi::xml_node pair = block.append_child("nvpair");
     pair.append_attribute("name") = "requires";
@@ -173,12 +175,15 @@ void rewrite_resources(pugi::xml_node holder) {
   }
 }
 
-pugi::xml_node child_or_new(pugi::xml_node parent, const char* name) {
-  const pugi::xml_node found = parent.child(name);
-  return found ? found : parent.append_child(name);
-}
-
 }  // namespace
+
+bool has_older_names(pugi::xml_node cib) {
+  constexpr int kFirstOfNow = 3;
+  const std::string_view schema = value_of(cib, "validate-with");
+  const auto dash = schema.rfind('-');
+  return dash != std::string_view::npos &&
+         parse_int(schema.substr(dash + 1), kFirstOfNow) < kFirstOfNow;
+}
 
 void translate_older_names(pugi::xml_node configuration) {
   const Owners defaults{child_or_new(configuration, "rsc_defaults"),
@@ -188,4 +193,4 @@ void translate_older_names(pugi::xml_node configuration) {
   rewrite_resources(configuration.child("resources"));
 }
 
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Rules: boolean expressions over node attributes, dates, the resource and the operation; "and" is
 // the default.
+#include "core/cib/rules.h"
+
 #include <strings.h>
 
 #include <algorithm>
@@ -8,10 +10,12 @@
 #include <cstdlib>
 #include <map>
 
-#include "core/scheduler/read/date.h"
-#include "core/scheduler/read/xml.h"
+#include "core/cib/date.h"
+#include "core/cib/duration.h"
+#include "core/cib/tree.h"
+#include "core/cib/value_kind.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 namespace {
 
 std::optional<long long> parse_integer(const std::string& text) {
@@ -21,7 +25,7 @@ std::optional<long long> parse_integer(const std::string& text) {
   return end == text.c_str() || errno == ERANGE ? std::nullopt : std::optional(value);
 }
 
-std::optional<double> parse_number(const std::string& text) {
+std::optional<double> parse_real(const std::string& text) {
   char* end = nullptr;
   const double value = std::strtod(text.c_str(), &end);
   return end == text.c_str() ? std::nullopt : std::optional(value);
@@ -63,20 +67,20 @@ int compare_typed(const std::string& a, const std::string& b, const std::string&
   if (type == "integer") {
     result = compare_numbers(parse_integer(a), parse_integer(b));
   } else if (type == "number") {
-    result = compare_numbers(parse_number(a), parse_number(b));
+    result = compare_numbers(parse_real(a), parse_real(b));
   }
   return result ? *result : strcasecmp(a.c_str(), b.c_str());
 }
 
-std::optional<std::string> value_of(const model::Values& values, const std::string& name) {
+std::optional<std::string> find_value(const model::Values& values, const std::string& name) {
   const auto it = values.find(name);
   return it == values.end() ? std::nullopt : std::optional(it->second);
 }
 
 /// What an expression compares with: its value, or what the resource says under that name.
 std::optional<std::string> wanted_value(pugi::xml_node expression, const RuleContext& context) {
-  const std::string value = attr(expression, "value");
-  const std::string source = attr(expression, "value-source");
+  const std::string value = expression.attribute("value").value();
+  const std::string source = expression.attribute("value-source").value();
   if (value.empty()) {
     return std::nullopt;
   }
@@ -84,13 +88,13 @@ std::optional<std::string> wanted_value(pugi::xml_node expression, const RuleCon
     return value;
   }
   const model::Values* table = source == "param" ? context.parameters : context.meta;
-  return table == nullptr ? std::nullopt : value_of(*table, value);
+  return table == nullptr ? std::nullopt : find_value(*table, value);
 }
 
 /// If nobody says how: text for equality; else numbers, with fractions if there are any.
 std::string comparison_type(pugi::xml_node expression, const std::string& a, const std::string& b) {
-  std::string type = attr(expression, "type");
-  const std::string operation = attr(expression, "operation");
+  std::string type = expression.attribute("type").value();
+  const std::string operation = expression.attribute("operation").value();
   if (!type.empty()) {
     return type;
   }
@@ -101,10 +105,11 @@ std::string comparison_type(pugi::xml_node expression, const std::string& a, con
 }
 
 bool attribute_expression(pugi::xml_node expression, const RuleContext& context) {
-  const std::string operation = attr(expression, "operation");
-  const std::string name = expand_matches(attr(expression, "attribute"), context);
-  const auto actual =
-      context.node_attributes == nullptr ? std::nullopt : value_of(*context.node_attributes, name);
+  const std::string operation = expression.attribute("operation").value();
+  const std::string name = expand_matches(expression.attribute("attribute").value(), context);
+  const auto actual = context.node_attributes == nullptr
+                          ? std::nullopt
+                          : find_value(*context.node_attributes, name);
   if (operation == "defined" || operation == "not_defined") {
     return actual.has_value() == (operation == "defined");
   }
@@ -128,12 +133,12 @@ bool date_expression(pugi::xml_node expression, const RuleContext& context) {
     return false;
   }
   Clock& clock = *context.clock;
-  const std::string operation = attr(expression, "operation");
+  const std::string operation = expression.attribute("operation").value();
   if (operation == "date_spec") {
     return clock.matches(expression.child("date_spec"));
   }
-  const auto start = clock.date(attr(expression, "start"));
-  auto end = clock.date(attr(expression, "end"));
+  const auto start = clock.date(expression.attribute("start").value());
+  auto end = clock.date(expression.attribute("end").value());
   if (start && !end && expression.child("duration")) {
     end = add_duration(*start, expression.child("duration"));
   }
@@ -163,17 +168,17 @@ bool expression_holds(pugi::xml_node node, const RuleContext& context) {
   }
   if (name == "rsc_expression") {
     const auto matches = [&](const char* key, const std::string& value) {
-      return !node.attribute(key) || attr(node, key) == value;
+      return !node.attribute(key) || value_of(node, key) == value;
     };
     return context.agent != nullptr && matches("class", context.agent->standard) &&
            matches("provider", context.agent->provider) && matches("type", context.agent->type);
   }
   if (name == "op_expression") {
-    if (context.operation.empty() || attr(node, "name") != context.operation) {
+    if (context.operation.empty() || value_of(node, "name") != context.operation) {
       return false;
     }
     return !node.attribute("interval") ||
-           parse_duration(attr(node, "interval")).value_or(Duration(0)) == context.interval;
+           parse_duration(value_of(node, "interval")).value_or(Duration(0)) == context.interval;
   }
   return false;
 }
@@ -208,7 +213,7 @@ bool rule_holds(pugi::xml_node rule, const RuleContext& context) {
     one = one || holds;
     all = all && holds;
   }
-  return attr(rule, "boolean-op") == "or" ? one : all;
+  return value_of(rule, "boolean-op") == "or" ? one : all;
 }
 
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib

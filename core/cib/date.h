@@ -10,7 +10,7 @@
 
 #include "core/base/time.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 
 /// YYYY-MM-DD, YYYYMMDD, YYYY-DDD or YYYY-Www-D, perhaps with a time after a "T" or a blank; a time
 /// alone (of `now`'s day); "epoch". Times are hh:mm:ss, hhmmss or less of it, with "Z" or a zone
@@ -31,4 +31,4 @@ LocalTime next_midnight(const LocalTime& moment);
 /// months the day of the month as far as there is one.
 LocalTime add_duration(const LocalTime& start, pugi::xml_node duration);
 
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib

@@ -3,27 +3,30 @@
 // "Reusing Resource Definitions".
 #include <cstring>
 
-#include "core/scheduler/read/parts.h"
+#include "core/cib/attribute_sets.h"
+#include "core/cib/tree.h"
+#include "core/model/policies.h"
 
-namespace mainstay::scheduler {
+namespace mainstay::cib {
 
 /// Operations of one name and role replace the template's, whatever their interval.
-static model::Role role_of(pugi::xml_node op) {
-  const model::Role role = model::parse_role(attr(op, "role"));
+static model::Role operation_role(pugi::xml_node op) {
+  const model::Role role = model::parse_role(op.attribute("role").value());
   return role == model::Role::started || role == model::Role::unpromoted ? model::Role::unknown
                                                                          : role;
 }
 
-pugi::xml_node merge_template(Reading& reading, pugi::xml_node primitive) {
-  const std::string name = attr(primitive, "template");
+pugi::xml_node merge_template(pugi::xml_node primitive, const References& ids,
+                              pugi::xml_node scratch) {
+  const std::string name = primitive.attribute("template").value();
   if (name.empty()) {
     return primitive;
   }
-  const pugi::xml_node base = reading.ids.find(name);
+  const pugi::xml_node base = ids.find(name);
   if (std::strcmp(base.name(), "template") != 0) {
     return primitive;
   }
-  pugi::xml_node copy = reading.expanded.append_copy(primitive);
+  pugi::xml_node copy = scratch.append_copy(primitive);
   for (const char* key : {"class", "provider", "type"}) {
     if (!copy.attribute(key) && base.attribute(key)) {
       copy.append_attribute(key) = base.attribute(key).value();
@@ -39,7 +42,8 @@ pugi::xml_node merge_template(Reading& reading, pugi::xml_node primitive) {
     }
     for (const pugi::xml_node op : child.children("op")) {
       const auto same = [&](pugi::xml_node known) {
-        return attr(known, "name") == attr(op, "name") && role_of(known) == role_of(op);
+        return value_of(known, "name") == value_of(op, "name") &&
+               operation_role(known) == operation_role(op);
       };
       if (!operations.find_child(same)) {
         operations.append_copy(op);
@@ -49,4 +53,4 @@ pugi::xml_node merge_template(Reading& reading, pugi::xml_node primitive) {
   return copy;
 }
 
-}  // namespace mainstay::scheduler
+}  // namespace mainstay::cib
