@@ -6,6 +6,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 
 namespace mainstay::cib_edit {
@@ -147,9 +148,10 @@ Result<CibChange> update_alert_part(const cib::Document& cib, const char* tag,
     edit.attributes[name] = value;
     change.edits.push_back(edit);
   }
-  set_nvpairs(change.edits, cib, part, "meta_attributes", id + "-meta_attributes", parts->meta);
-  set_nvpairs(change.edits, cib, part, "instance_attributes", id + "-instance_attributes",
-              parts->options);
+  FreshIds ids(cib);
+  assign_values(change, ids, part, "meta_attributes", id + "-meta_attributes", parts->meta);
+  assign_values(change, ids, part, "instance_attributes", id + "-instance_attributes",
+                parts->options);
   return change;
 }
 

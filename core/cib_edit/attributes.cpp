@@ -8,6 +8,7 @@
 
 #include "core/base/check.h"
 #include "core/cib/node_state.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/defaults.h"
 #include "core/cib_edit/remote_nodes.h"
@@ -80,6 +81,30 @@ void name_new_pair(cib::Change& change, const std::string& id) {
   }
 }
 
+/// Calls `write(change, owner)`, or creates the owner with the values if it may be missing.
+template <class Write>
+Result<CibChange> change_place(const cib::Document& cib, const AttributePlace& place,
+                               const Options& values, const Write& write) {
+  MAINSTAY_CHECK(place.section != Section::status);
+  const Row& row = row_of(place.section);
+  const bool is_of_node = place.section == Section::nodes || place.section == Section::utilization;
+  CibChange change;
+  if (const pugi::xml_node owner = owner_of(cib, place)) {
+    write(change, owner);
+  } else if (is_of_node && is_node_name(cib, place.owner)) {
+    add_remote_entry(change.edits, cib, place.owner, row.set_tag, id_for_set(place, place.owner),
+                     values);
+    for (const auto& [name, value] : values) {
+      change.assigned.push_back({"node", place.owner, row.set_tag, name, value});
+    }
+  } else if (!place.owner.empty()) {
+    return is_of_node ? no_such_node(place.owner) : no_such_resource(place.owner);
+  } else {
+    return set_defaults(cib, row.name, values);
+  }
+  return change;
+}
+
 }  // namespace
 
 const char* section_name(Section section) {
@@ -115,26 +140,34 @@ std::vector<NameAndValue> attributes_at(const cib::Document& cib, const Attribut
 
 Result<CibChange> set_attributes(const cib::Document& cib, const AttributePlace& place,
                                  const Options& values) {
-  MAINSTAY_CHECK(place.section != Section::status);
-  const Row& row = row_of(place.section);
-  const pugi::xml_node owner = owner_of(cib, place);
-  const bool is_of_node = place.section == Section::nodes || place.section == Section::utilization;
-  const bool is_unlisted = !owner && is_of_node && is_node_name(cib, place.owner);
-  if (!owner && !is_unlisted && !place.owner.empty()) {
-    return is_of_node ? no_such_node(place.owner) : no_such_resource(place.owner);
-  }
-  auto change = owner || is_unlisted ? CibChange{} : set_defaults(cib, row.name, values);
-  if (is_unlisted) {
-    add_remote_entry(change->edits, cib, place.owner, row.set_tag, id_for_set(place, place.owner),
-                     values);
-  } else if (owner) {
-    set_nvpairs(change->edits, cib, owner, row.set_tag, id_for_set(place, id_of(owner)), values,
-                place.set_id.empty() ? SetChoice::first : SetChoice::of_that_id);
+  const char* const set_tag = row_of(place.section).set_tag;
+  auto change = change_place(cib, place, values, [&](CibChange& to, const pugi::xml_node& owner) {
+    FreshIds ids(cib);
+    const pugi::xml_node set =
+        place.set_id.empty() ? owner.child(set_tag)
+                             : owner.find_child_by_attribute(set_tag, "id", place.set_id.c_str());
+    if (set) {
+      change_nvpairs(to.edits, ids, set, values);
+    } else {
+      add_nvpair_set(to.edits, ids, owner, set_tag, id_for_set(place, id_of(owner)), values);
+    }
+  });
+  if (change) {
+    change->assigned.clear();
   }
   if (change && !place.pair_id.empty()) {
     name_new_pair(change->edits, place.pair_id);
   }
   return change;
+}
+
+Result<CibChange> assign_attributes(const cib::Document& cib, const AttributePlace& place,
+                                    const Options& values) {
+  return change_place(cib, place, values, [&](CibChange& to, const pugi::xml_node& owner) {
+    FreshIds ids(cib);
+    assign_values(to, ids, owner, row_of(place.section).set_tag, id_for_set(place, id_of(owner)),
+                  values);
+  });
 }
 
 }  // namespace mainstay::cib_edit

@@ -48,8 +48,12 @@ std::vector<StoredAttribute> stored_attributes(const cib::Document& cib,
 std::vector<NameAndValue> attributes_at(const cib::Document& cib, const AttributePlace& place,
                                         const std::string& name);
 
+/// Changes one set, as Pacemaker's tools do, whether or not its values apply.
 /// An empty value removes. Not for Section::status, which no edit of the CIB changes.
 Result<CibChange> set_attributes(const cib::Document& cib, const AttributePlace& place,
                                  const Options& values);
+/// The same for a command, whose values must become the effective ones. See assignments.h.
+Result<CibChange> assign_attributes(const cib::Document& cib, const AttributePlace& place,
+                                    const Options& values);
 
 }  // namespace mainstay::cib_edit

@@ -10,6 +10,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/number.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/mistakes.h"
 
@@ -304,6 +305,11 @@ Result<CibChange> write_parts(const cib::Document& cib, pugi::xml_node bundle,
   }
   CibChange change;
   change.warnings = std::move(writer).warnings();
+  for (const Part& part : parts) {
+    if (const auto values = parse_options(part.args); values && part.name == "meta" && changes) {
+      require_values(change, bundle, "meta_attributes", *values);
+    }
+  }
   edit.xml = xml_text(bundle);
   change.edits.push_back(std::move(edit));
   return change;

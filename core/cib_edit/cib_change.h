@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "core/cib/document.h"
@@ -19,12 +20,22 @@ struct Expectation {
   bool promoted = false;  ///< it is about the instances that are promoted
 };
 
+/// A value that must be the effective one after a change. See assignments.h.
+struct Assignment {
+  std::string element;  ///< the tag of the owner of the sets
+  std::string owner;    ///< its ID, or the name of a node; empty for a section
+  std::string set_tag;
+  std::string name;
+  std::string value;  ///< empty: the owner must not set it
+};
+
 /// Edits, and the messages about them.
 struct CibChange {
   cib::Change edits;
   Strings warnings;                        ///< "Warning: …" without the prefix
   Strings messages;                        ///< printed unchanged after the change is applied
   std::vector<Expectation> expected = {};  ///< for who waits
+  std::vector<Assignment> assigned = {};
 };
 
 }  // namespace mainstay::cib_edit

@@ -247,28 +247,19 @@ void append_nvpairs(pugi::xml_node parent, const char* set_tag, const std::strin
   }
 }
 
-void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_node& owner,
-                 const char* set_tag, const std::string& set_id, const Options& values,
-                 SetChoice choice, NewSet place) {
-  FreshIds ids(cib);
-  set_nvpairs(change, ids, owner, set_tag, set_id, values, choice, place);
+void add_nvpair_set(cib::Change& change, FreshIds& ids, const pugi::xml_node& owner,
+                    const char* set_tag, const std::string& set_id, const Options& values,
+                    NewSet place) {
+  pugi::xml_document scratch;
+  append_nvpairs(scratch.root(), set_tag, ids.next(set_id), values);
+  if (scratch.first_child()) {
+    append_in_front(change, owner, scratch.first_child(),
+                    place == NewSet::in_front ? owner.first_child() : pugi::xml_node());
+  }
 }
 
-void set_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& owner,
-                 const char* set_tag, const std::string& set_id, const Options& values,
-                 SetChoice choice, NewSet place) {
-  const pugi::xml_node set = choice == SetChoice::first
-                                 ? owner.child(set_tag)
-                                 : owner.find_child_by_attribute(set_tag, "id", set_id.c_str());
-  if (!set) {
-    pugi::xml_document scratch;
-    append_nvpairs(scratch.root(), set_tag, ids.next(set_id), values);
-    if (scratch.first_child()) {
-      append_in_front(change, owner, scratch.first_child(),
-                      place == NewSet::in_front ? owner.first_child() : pugi::xml_node());
-    }
-    return;
-  }
+void change_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& set,
+                    const Options& values) {
   auto left = std::distance(set.begin(), set.end());
   cib::Change edits;
   for (const auto& [name, value] : values) {
@@ -284,7 +275,7 @@ void set_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& owner
     } else if (!value.empty()) {
       pugi::xml_document scratch;
       pugi::xml_node fresh = scratch.append_child("nvpair");
-      fresh.append_attribute("id") = ids.next(pair_id(owner, id_of(set), name)).c_str();
+      fresh.append_attribute("id") = ids.next(pair_id(set.parent(), id_of(set), name)).c_str();
       fresh.append_attribute("name") = name.c_str();
       fresh.append_attribute("value") = value.c_str();
       edit.path = path_of(set);

@@ -67,18 +67,16 @@ std::string path_of(const pugi::xml_node& element);
 /// One element without its document, as XML.
 std::string xml_text(const pugi::xml_node& element);
 
-/// Adds the Edits that give the first `set_tag` of `owner` these values; an empty value removes its
-/// nvpair, and a set left empty goes too. `set_id` names a set that has to be made, and with
-/// SetChoice::of_that_id the one to change.
-enum class SetChoice { first, of_that_id };
 enum class NewSet { last, in_front };  ///< of what else the owner has
-void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_node& owner,
-                 const char* set_tag, const std::string& set_id, const Options& values,
-                 SetChoice choice = SetChoice::first, NewSet place = NewSet::last);
-/// The same for one of many owners, whose new IDs all come from `ids`.
-void set_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& owner,
-                 const char* set_tag, const std::string& set_id, const Options& values,
-                 SetChoice choice, NewSet place);
+
+// These two edit one particular set. Commands use assignments.h.
+/// Adds the Edit that creates a set with the values that are not empty, if there are any.
+void add_nvpair_set(cib::Change& change, FreshIds& ids, const pugi::xml_node& owner,
+                    const char* set_tag, const std::string& set_id, const Options& values,
+                    NewSet place = NewSet::last);
+/// An empty value removes its nvpair, and a set left empty goes too.
+void change_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& set,
+                    const Options& values);
 
 /// Appends <set_tag id=set_id> with one nvpair per value. Nothing if there is none.
 void append_nvpairs(pugi::xml_node parent, const char* set_tag, const std::string& set_id,

@@ -5,9 +5,9 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
-#include "core/cib_edit/initial_cib.h"
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/rule.h"
 
@@ -34,25 +34,14 @@ Strings warnings_about(const std::string& section_name, const Options& values) {
   return warnings;
 }
 
-/// The initial set of a new cluster has the lowest score, so it never receives the user's values.
-/// It only loses those that the user has decided on.
-void set_in_first_own_set(cib::Change& edits, const cib::Document& cib,
-                          const pugi::xml_node& defaults, const std::string& new_id,
-                          const Options& values) {
-  const pugi::xml_node first = defaults.child("meta_attributes");
-  if (id_of(first) != kInitialDefaultsId) {
-    set_nvpairs(edits, cib, defaults, "meta_attributes", new_id, values);
-    return;
+/// A set with a rule or a score is meant to apply only in some cases.
+void require_of_set(CibChange& change, const std::string& section_name, const pugi::xml_node& set,
+                    const Options& values) {
+  for (const auto& [name, value] : values) {
+    if (!value.empty() && !set.child("rule") && !set.attribute("score")) {
+      change.assigned.push_back({section_name, "", "meta_attributes", name, value});
+    }
   }
-  const pugi::xml_node own = first.next_sibling("meta_attributes");
-  set_nvpairs(edits, cib, defaults, "meta_attributes", own ? id_of(own) : new_id, values,
-              SetChoice::of_that_id);
-  Options removals = values;
-  for (auto& [name, value] : removals) {
-    value.clear();
-  }
-  set_nvpairs(edits, cib, defaults, "meta_attributes", kInitialDefaultsId, removals,
-              SetChoice::of_that_id);
 }
 
 }  // namespace
@@ -63,7 +52,8 @@ Result<CibChange> set_defaults(const cib::Document& cib, const std::string& sect
   change.warnings = warnings_about(section_name, values);
   const std::string set_id = section_name + "-meta_attributes";
   if (const pugi::xml_node defaults = section(cib, section_name.c_str())) {
-    set_in_first_own_set(change.edits, cib, defaults, set_id, values);
+    FreshIds ids(cib);
+    assign_values(change, ids, defaults, "meta_attributes", set_id, values);
     return change;
   }
   pugi::xml_document scratch;
@@ -128,6 +118,7 @@ Result<CibChange> create_default_set(const cib::Document& cib, const std::string
   CibChange change;
   change.warnings = warnings_about(section_name, *values);
   append_to_section(change.edits, cib, section_name.c_str(), set);
+  require_of_set(change, section_name, set, *values);
   return change;
 }
 
@@ -145,8 +136,9 @@ Result<CibChange> update_default_set(const cib::Document& cib, const std::string
   }
   CibChange change;
   change.warnings = warnings_about(section_name, *values);
-  set_nvpairs(change.edits, cib, set.parent(), "meta_attributes", id, *values,
-              SetChoice::of_that_id);
+  FreshIds ids(cib);
+  change_nvpairs(change.edits, ids, set, *values);
+  require_of_set(change, section_name, set, *values);
   return change;
 }
 

@@ -70,9 +70,4 @@ Status check_instance_limits(const cib::Document& before, const cib::Document& a
   return Done{};
 }
 
-Status check_instance_limits(const cib::Document& before, const cib::Change& edits) {
-  cib::Document after = before;
-  return after.apply(edits, {}, WallTime{}) ? check_instance_limits(before, after) : Done{};
-}
-
 }  // namespace mainstay::cib_edit

@@ -22,7 +22,4 @@ std::set<std::string> excessive_counts(const cib::Document& cib);
 /// Errors: Errc::limit_exceeded, naming the option, its value and the limit.
 Status check_instance_limits(const cib::Document& before, const cib::Document& after);
 
-/// The same for the result of `edits`. Edits that cannot be applied pass: applying them fails.
-Status check_instance_limits(const cib::Document& before, const cib::Change& edits);
-
 }  // namespace mainstay::cib_edit

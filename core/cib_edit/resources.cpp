@@ -10,12 +10,14 @@
 
 #include "core/base/format.h"
 #include "core/cib/settings.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/tags.h"
+#include "core/model/policies.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -67,8 +69,8 @@ Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, co
   return found;
 }
 
-void set_first_meta(CibChange& change, FreshIds& ids, const pugi::xml_node& resource,
-                    const Options& values) {
+void write_meta(CibChange& change, FreshIds& ids, const pugi::xml_node& resource,
+                const Options& values) {
   const bool adds =
       std::ranges::any_of(values, [](const auto& each) { return !each.second.empty(); });
   if (is_kind(resource, "bundle") && !resource.child("meta_attributes") && adds) {
@@ -84,8 +86,8 @@ void set_first_meta(CibChange& change, FreshIds& ids, const pugi::xml_node& reso
     change.edits.push_back(edit);
     return;
   }
-  set_nvpairs(change.edits, ids, resource, "meta_attributes", id_of(resource) + "-meta_attributes",
-              values, SetChoice::first, NewSet::in_front);
+  write_values(change.edits, ids, resource, "meta_attributes", id_of(resource) + "-meta_attributes",
+               values, NewSet::in_front);
 }
 
 /// Monitors that are configured run, or do not.
@@ -174,10 +176,11 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
       !possible) {
     return possible.error();
   }
-  set_nvpairs(change.edits, cib, primitive, "instance_attributes",
-              arguments.id + "-instance_attributes", arguments.parameters);
-  set_nvpairs(change.edits, cib, primitive, "meta_attributes", arguments.id + "-meta_attributes",
-              arguments.meta);
+  FreshIds fresh(cib);
+  assign_values(change, fresh, primitive, "instance_attributes",
+                arguments.id + "-instance_attributes", arguments.parameters);
+  assign_values(change, fresh, primitive, "meta_attributes", arguments.id + "-meta_attributes",
+                arguments.meta);
   const Strings shared = newly_shared_addresses(cib, change.edits);
   change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
   change.expected = {{arguments.id}};
@@ -187,6 +190,7 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
 Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const Options& values) {
   CibChange change;
   change.warnings = doubts_about(cib::OptionOwner::resource, values);
+  FreshIds fresh(cib);
   for (const std::string& id : ids) {
     const pugi::xml_node resource = find_resource(cib, id);
     if (!resource) {
@@ -194,7 +198,7 @@ Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const O
     }
     const Strings misplaced = misplaced_clone_options(resource, values);
     change.warnings.insert(change.warnings.end(), misplaced.begin(), misplaced.end());
-    set_nvpairs(change.edits, cib, resource, "meta_attributes", id + "-meta_attributes", values);
+    assign_values(change, fresh, resource, "meta_attributes", id + "-meta_attributes", values);
     change.expected.push_back({id});
   }
   return change;
@@ -210,6 +214,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids)
   std::vector<pugi::xml_node> done;
   for (const pugi::xml_node resource : *resources) {
     change.expected.push_back({id_of(resource), Expectation::Kind::runs});
+    require_values(change, resource, "meta_attributes", {{"target-role", "Started"}});
     auto targets = with_surroundings(resource, false);
     if (is_kind(resource, "clone") || is_kind(resource, "master") || is_kind(resource, "bundle")) {
       if (const auto inner = resource.find_child(is_resource)) {
@@ -219,7 +224,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids)
     for (const pugi::xml_node target : targets) {
       if (!std::ranges::contains(done, target)) {
         done.push_back(target);
-        set_first_meta(change, fresh, target, {{"target-role", ""}, {kPauseMark, ""}});
+        write_meta(change, fresh, target, {{"target-role", ""}, {kPauseMark, ""}});
       }
     }
   }
@@ -235,8 +240,18 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
   CibChange change;
   FreshIds fresh(cib);
   Strings disabled;
+  std::set<pugi::xml_node> freed;
   for (const pugi::xml_node resource : *resources) {
-    set_first_meta(change, fresh, resource, {{"target-role", "Stopped"}, {kPauseMark, ""}});
+    write_meta(change, fresh, resource, {{"target-role", "Stopped"}, {kPauseMark, ""}});
+    require_values(change, resource, "meta_attributes", {{"target-role", "Stopped"}});
+    // crmsh leaves this role in members. It is the default, so its removal loses nothing.
+    for (const pugi::xml_node member : with_members(resource)) {
+      if (!std::ranges::contains(*resources, member) &&
+          model::parse_role(pause_state_of(cib, member).role) == model::Role::started &&
+          freed.insert(member).second) {
+        write_meta(change, fresh, member, {{"target-role", ""}});
+      }
+    }
     change.expected.push_back({id_of(resource), Expectation::Kind::stopped});
     disabled.push_back(id_of(resource));
   }
@@ -244,14 +259,9 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
   return change;
 }
 
-PauseState pause_state_of(const pugi::xml_node& resource) {
-  const auto in_first_set = [&](const char* name) {
-    return resource.child("meta_attributes")
-        .find_child_by_attribute("nvpair", "name", name)
-        .attribute("value")
-        .value();
-  };
-  return {in_first_set("target-role"), in_first_set(kPauseMark)};
+PauseState pause_state_of(const cib::Document& cib, const pugi::xml_node& resource) {
+  return {writable_value(cib, resource, "meta_attributes", "target-role"),
+          writable_value(cib, resource, "meta_attributes", kPauseMark)};
 }
 
 Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
@@ -263,7 +273,8 @@ Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
   CibChange change;
   FreshIds fresh(cib);
   for (const pugi::xml_node resource : *resources) {
-    set_first_meta(change, fresh, resource, paused(pause_state_of(resource), procedure).values());
+    write_meta(change, fresh, resource, paused(pause_state_of(cib, resource), procedure).values());
+    require_values(change, resource, "meta_attributes", {{"target-role", kPausedRole}});
   }
   change.warnings = loss_of_fencing(cib, ids);
   return change;
@@ -274,7 +285,7 @@ CibChange resume_resource(const cib::Document& cib, const std::string& id,
   CibChange change;
   FreshIds fresh(cib);
   if (const pugi::xml_node resource = find_resource(cib, id)) {
-    set_first_meta(change, fresh, resource, resumed(pause_state_of(resource), before).values());
+    write_meta(change, fresh, resource, resumed(pause_state_of(cib, resource), before).values());
   }
   return change;
 }
@@ -288,13 +299,14 @@ Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids,
   FreshIds fresh(cib);
   std::vector<pugi::xml_node> done;
   for (const pugi::xml_node resource : *resources) {
+    require_values(change, resource, "meta_attributes", {{"is-managed", "true"}});
     auto targets = with_surroundings(resource, true);
     const auto members = with_members(resource);
     targets.insert(targets.end(), members.begin(), members.end());
     for (const pugi::xml_node target : targets) {
       if (!std::ranges::contains(done, target)) {
         done.push_back(target);
-        set_first_meta(change, fresh, target, {{"is-managed", ""}});
+        write_meta(change, fresh, target, {{"is-managed", ""}});
       }
     }
     if (monitors) {
@@ -315,7 +327,8 @@ Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& id
     for (const pugi::xml_node member : with_members(resource)) {
       // Not a group or clone, whose members could then not be managed again one by one.
       if (is_kind(member, "primitive") || is_kind(member, "bundle")) {
-        set_first_meta(change, fresh, member, {{"is-managed", "false"}});
+        write_meta(change, fresh, member, {{"is-managed", "false"}});
+        require_values(change, member, "meta_attributes", {{"is-managed", "false"}});
         if (monitors) {
           enable_monitors(change, member, false);
         }

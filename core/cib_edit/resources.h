@@ -19,7 +19,7 @@ Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const O
 Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids);
 Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids);
 
-PauseState pause_state_of(const pugi::xml_node& resource);
+PauseState pause_state_of(const cib::Document& cib, const pugi::xml_node& resource);
 /// Disables the resources for a procedure; see paused().
 Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
                                   const char* procedure);

@@ -8,12 +8,22 @@
 
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/assignments.h"
+#include "core/cib_edit/attributes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/option_check.h"
-#include "core/cib_edit/remote_nodes.h"
 
 namespace mainstay::cib_edit {
+namespace {
+
+bool is_property_set(const cib::Document& cib, const std::string& name) {
+  return has_writable_value(section(cib, "crm_config"), "cluster_property_set", name) ||
+         !property(cib, name).empty();
+}
+
+}  // namespace
+
 Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force) {
   if (values.empty()) {
     return fail(Errc::invalid_input, "'property set' requires at least one NAME=VALUE");
@@ -26,7 +36,7 @@ Result<CibChange> set_properties(const cib::Document& cib, const Options& values
       if (!problem.empty()) {
         errors.push_back(problem);
       }
-    } else if (!value.empty() || property(cib, name).empty()) {  // whatever is there may be removed
+    } else if (!value.empty() || !is_property_set(cib, name)) {  // whatever is there may be removed
       errors.push_back(
           unknown_option_text(cib::OptionOwner::cluster, "cluster property option", name, value));
     }
@@ -36,8 +46,9 @@ Result<CibChange> set_properties(const cib::Document& cib, const Options& values
   }
   CibChange change;
   change.warnings = errors.empty() ? doubts_about(cib::OptionOwner::cluster, values) : errors;
-  set_nvpairs(change.edits, cib, section(cib, "crm_config"), "cluster_property_set",
-              "cib-bootstrap-options", values);
+  FreshIds ids(cib);
+  assign_values(change, ids, section(cib, "crm_config"), "cluster_property_set",
+                "cib-bootstrap-options", values);
   return change;
 }
 
@@ -45,7 +56,7 @@ Result<CibChange> unset_properties(const cib::Document& cib, const Strings& name
   Options values;
   Strings unset;
   for (const std::string& name : names) {
-    if (property(cib, name).empty()) {
+    if (!is_property_set(cib, name)) {
       unset.push_back(name);
     } else {
       values[name] = "";
@@ -102,18 +113,14 @@ Result<CibChange> set_node_attribute(const cib::Document& cib, const Strings& no
   CibChange change;
   Strings lost;
   for (const std::string& uname : nodes) {
-    const pugi::xml_node node = find_node(cib, uname);
-    if (!node && is_node_name(cib, uname)) {
-      add_remote_entry(change.edits, cib, uname, "instance_attributes", "nodes-" + uname,
-                       {{name, value}});
-      continue;
+    const auto one =
+        assign_attributes(cib, {AttributePlace::Section::nodes, uname, ""}, {{name, value}});
+    if (one) {
+      change.edits.append_range(one->edits);
+      change.assigned.append_range(one->assigned);
+    } else {
+      lost.push_back(one.error().context);
     }
-    if (!node) {
-      lost.push_back(no_such_node(uname).context);
-      continue;
-    }
-    set_nvpairs(change.edits, cib, node, "instance_attributes",
-                std::string("nodes-") + node.attribute("id").value(), {{name, value}});
   }
   if (!lost.empty()) {
     return fail(Errc::not_found, join(lost, "\nError: "));

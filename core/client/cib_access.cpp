@@ -26,6 +26,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/file_lineage.h"
 #include "core/cib_edit/instance_limits.h"
+#include "core/cib_edit/overrides.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cib_edit/tickets.h"
 #include "core/client/acting_user.h"
@@ -272,15 +273,23 @@ Status CibAccess::retry_if_overtaken(const Snapshot& read,
                         kMaxChangeAttempts));
 }
 
-Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
-                        const std::string& once) const {
-  if (edits.empty()) {
+Status CibAccess::apply(const Snapshot& read, CibChange& change, const std::string& once) const {
+  const cib::Change& edits = change.edits;
+  if (edits.empty() && change.assigned.empty()) {
     return record_done(once);
   }
   // If the edits cannot be applied, the copy stays as it is, and sending them reports the error.
   cib::Document after = read.cib;
-  static_cast<void>(after.apply(edits, {}, WallTime{}));
-  return vetted(read.cib, after, is_file(), [&] { return send_edits(read, edits, once); });
+  if (edits.empty() || after.apply(edits, {}, WallTime{})) {
+    const auto warnings = cib_edit::check_assignments(read, after, change.assigned);
+    if (!warnings) {
+      return warnings.error();
+    }
+    change.warnings.append_range(*warnings);
+  }
+  return edits.empty()
+             ? record_done(once)
+             : vetted(read.cib, after, is_file(), [&] { return send_edits(read, edits, once); });
 }
 
 Status CibAccess::send_edits(const Snapshot& read, const cib::Change& edits,
@@ -309,7 +318,7 @@ Result<CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& b
   Result<CibChange> built = CibChange{};
   const Status done = retry_if_overtaken(read, [&](const Snapshot& at) {
     built = build(at);
-    return built ? apply(at, built->edits, once) : Done{};  // The builder's error is final.
+    return built ? apply(at, *built, once) : Done{};  // The builder's error is final.
   });
   return done ? built : done.error();
 }

@@ -51,7 +51,8 @@ class CibAccess {
   /// condition that the configuration is still the one that was read. If another change came first,
   /// reads again and rebuilds, after a short random pause. Returns the change that was applied.
   /// `once`: as in ipc::ChangeCib; ignored for a file. Errors: those of `build`, of
-  /// check_instance_limits() and of the daemon; Errc::conflict after kMaxChangeAttempts lost races.
+  /// check_assignments(), of check_instance_limits() and of the daemon; Errc::conflict after
+  /// kMaxChangeAttempts lost races.
   Result<CibChange> change(const Snapshot& read, const ChangeBuilder& build,
                            const std::string& once = {}) const;
   /// The same, starting from the current CIB.
@@ -92,7 +93,7 @@ class CibAccess {
   Status set_transient_attributes(const cib::Document& before, const cib::Document& after) const;
   Status retry_if_overtaken(const Snapshot& read,
                             const std::function<Status(const Snapshot&)>& attempt) const;
-  Status apply(const Snapshot& read, const cib::Change& edits, const std::string& once) const;
+  Status apply(const Snapshot& read, CibChange& change, const std::string& once) const;
   Status send_edits(const Snapshot& read, const cib::Change& edits, const std::string& once) const;
   Status replace_with(const Snapshot& read, const cib::Document& replacement) const;
   Status apply_patch(const Snapshot& read, cib::Document result) const;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/cib_edit/instance_limits.h"
+#include "core/cib_edit/overrides.h"
 #include "core/forecast/assumptions.h"
 
 namespace mainstay::cli {
@@ -13,6 +14,16 @@ constexpr const char* kPlanFlag = "plan";
 constexpr const char* kIfVersion = "if-version";
 constexpr const char* kIfPlan = "if-plan";
 constexpr const char* kOnce = "once";
+
+/// The plan reports edits that cannot be applied.
+Status check_as_if_applied(const Snapshot& at, const CibChange& change) {
+  cib::Document after = at.cib;
+  if (!after.apply(change.edits, {}, WallTime{})) {
+    return Done{};
+  }
+  const auto effective = cib_edit::check_assignments(at, after, change.assigned);
+  return effective ? cib_edit::check_instance_limits(at.cib, after) : effective.error();
+}
 
 }  // namespace
 
@@ -82,9 +93,8 @@ std::optional<int> look_before(const Invocation& invocation, const forecast::Ass
 std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
                                const CibChange& change, const forecast::Assumptions& events) {
   return check_conditions(invocation, at, [&] {
-    const Status within_limits = cib_edit::check_instance_limits(at.cib, change.edits);
-    return within_limits ? report::plan_change(at.cib, change, at.now, events)
-                         : within_limits.error();
+    const Status acceptable = check_as_if_applied(at, change);
+    return acceptable ? report::plan_change(at.cib, change, at.now, events) : acceptable.error();
   });
 }
 

@@ -80,7 +80,7 @@ Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandAr
       }
     }
   }
-  return values ? answer(cib_edit::set_attributes(at.cib, {section, args[0], ""}, *values))
+  return values ? answer(cib_edit::assign_attributes(at.cib, {section, args[0], ""}, *values))
                 : values.error();
 }
 

@@ -12,6 +12,7 @@
 #include "core/base/distributions.h"
 #include "core/base/read_file.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/overrides.h"
 #include "core/cib_edit/settings.h"
 #include "core/cib_store/cib_store.h"
 #include "core/client/cib_file.h"
@@ -117,6 +118,11 @@ Result<HostFile> resting_cib_file(cib::Document cib) {
       change ? cib.apply(change->edits, {.client = "mainstay", .user = user_name(), .node = ""},
                          local_now().utc)
              : change.error();
+  if (const auto overrides = applied ? cib_edit::find_overrides(cib, change->assigned, nullptr)
+                                     : std::vector<cib_edit::Override>();
+      !overrides.empty()) {
+    return fail(Errc::invalid_input, overrides.front().text);
+  }
   return applied ? cluster_file("cib.xml", cib_store::with_digest(cib.configuration_text()))
                  : applied.error();
 }

@@ -337,7 +337,7 @@ struct Defaults {
                                     "mainstay stonith op defaults config",
        .run = show_or_set},
       {.names = "update",
-       .text = "Set defaults in the first set of defaults\n"
+       .text = "Set defaults that apply without a rule\n"
                "An empty VALUE removes the default.",
        .args = "NAME=VALUE…",
        .example = kIsForResources ? "mainstay resource defaults update resource-stickiness=100\n"

@@ -15,6 +15,7 @@
 #include "core/cib/query.h"
 #include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/resources.h"
 #include "core/client/held_signals.h"
@@ -79,8 +80,9 @@ Result<std::string> requested_disks(const cib::Document& cib, const Strings& arg
 
 CibChange set_disks(const cib::Document& cib, const std::string& device, const std::string& disks) {
   CibChange change;
-  cib_edit::set_nvpairs(change.edits, cib, cib_edit::find_resource(cib, device), kParameters,
-                        device + "-" + kParameters, {{"devices", disks}});
+  cib_edit::FreshIds ids(cib);
+  cib_edit::assign_values(change, ids, cib_edit::find_resource(cib, device), kParameters,
+                          device + "-" + kParameters, {{"devices", disks}});
   return change;
 }
 

@@ -9,6 +9,7 @@
 #include "core/config_yaml/edits.h"
 #include "core/config_yaml/lost_state.h"
 #include "core/config_yaml/merge.h"
+#include "core/config_yaml/overridden_values.h"
 #include "core/config_yaml/run_time_state.h"
 
 namespace mainstay::config_yaml {
@@ -94,6 +95,9 @@ Result<Proposal> propose(const cib::Document& cib, const ConfigFile& file,
     } else if (const Status fits = cib_edit::check_instance_limits(cib, proposal.result); !fits) {
       return within(file.name, fits.error());
     }
+  }
+  if (!problems.has_errors()) {
+    check_overrides(target, target.is_changed ? proposal.result : cib, options.cluster, problems);
   }
   if (problems.has_errors()) {
     return problems.failure();

@@ -10,14 +10,16 @@
 #include "core/config_yaml/agents.h"
 #include "core/config_yaml/difference.h"
 #include "core/config_yaml/import.h"
+#include "core/ipc/protocol.h"
 
 namespace mainstay::config_yaml {
 
 struct ProposalOptions {
-  bool force = false;                ///< errors that --force overrides are warnings
-  bool may_add_nodes = false;        ///< see check_values()
-  bool may_be_partial = false;       ///< see edits_between()
-  std::string restricted_user = {};  ///< this user, if ACLs hide a part of the CIB
+  bool force = false;                           ///< errors that --force overrides are warnings
+  bool may_add_nodes = false;                   ///< see check_values()
+  bool may_be_partial = false;                  ///< see edits_between()
+  std::string restricted_user = {};             ///< this user, if ACLs hide a part of the CIB
+  const ipc::ClusterStatus* cluster = nullptr;  ///< null for a file
 };
 
 struct Proposal {

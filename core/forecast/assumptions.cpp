@@ -49,6 +49,10 @@ Status assume_standby(pugi::xml_node cib, const std::string& name) {
     return fail(Errc::not_found, "node '" + name + "' does not exist");
   }
   set_pair(child_of(node, "instance_attributes"), "standby", "on");
+  if (const auto state = node_state_named(cib, name)) {  // This overrides all permanent sets.
+    set_pair(child_of(child_of(*state, "transient_attributes"), "instance_attributes"), "standby",
+             "on");
+  }
   return Done{};
 }
 

@@ -20,10 +20,15 @@ using cib_edit::kDrillAttribute;
 /// The record of a release that spells the standby as cib_edit::kProcedureStandby.
 constexpr const char* kOwnStandbyRecord = "standby own";
 
+/// The end of a drill must not fail because of what an administrator has set meanwhile.
 Result<CibChange> set_on_node(const cib::Document& cib, const std::string& node,
                               const Options& values) {
-  return cib_edit::set_attributes(cib, {cib_edit::AttributePlace::Section::nodes, node, ""},
-                                  values);
+  auto change = cib_edit::assign_attributes(
+      cib, {cib_edit::AttributePlace::Section::nodes, node, ""}, values);
+  if (change) {
+    std::erase_if(change->assigned, [](const auto& each) { return each.value.empty(); });
+  }
+  return change;
 }
 
 CibChange without_drill_constraints(const cib::Document& cib) {

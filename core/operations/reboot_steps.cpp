@@ -129,12 +129,15 @@ Result<cib_edit::CibChange> store_records(const cib::Document& cib,
                !is_confirmed) {
       values["standby"] = "";
     }
-    const auto change = cib_edit::set_attributes(
+    const auto change = cib_edit::assign_attributes(
         cib, {cib_edit::AttributePlace::Section::nodes, record.node, ""}, values);
     if (!change) {
       return change.error();
     }
     all.edits.insert(all.edits.end(), change->edits.begin(), change->edits.end());
+    if (record.stage == RebootStage::draining) {  // Its end must not fail.
+      all.assigned.append_range(change->assigned);
+    }
   }
   return all;
 }

@@ -175,7 +175,8 @@ Result<FilePlan> FilePlanner::plan(const Snapshot& at, const forecast::Assumptio
                                        {.force = invocation_->force,
                                         .may_add_nodes = is_file,
                                         .may_be_partial = may_be_restricted(),
-                                        .restricted_user = at.is_partial ? user_name() : ""});
+                                        .restricted_user = at.is_partial ? user_name() : "",
+                                        .cluster = at.cluster ? &*at.cluster : nullptr});
   if (!proposal) {
     return proposal.error();
   }

@@ -50,7 +50,7 @@ LAYERS = {
     "core/corosync_conf": VALUES,
     "core/membership": VALUES + OS,
     "core/cib_edit": CIB + ["core/scheduler", "core/ipc"],
-    "core/config_yaml": CIB + ["core/cib_edit"],
+    "core/config_yaml": CIB + ["core/cib_edit", "core/ipc"],
     "core/forecast": DECISIONS + ["core/cib_edit"],
     "core/report": TEXT,
     "core/history": TEXT,
@@ -102,6 +102,16 @@ LIBRARIES = {
     r"CLI/.*": ("core/base/",),
     r"corosync/.*": ("core/membership/",),
 }
+
+# One reader computes the value of a setting. Other code may only create an nvpair, or edit or print one particular set.
+READS_NVPAIR = re.compile(r'(?<!append_child\()"nvpair"|[/"]nvpair[\[/]|/nvpair"')
+MAY_READ_NVPAIRS = (
+    "core/cib/", "core/cib_edit/", "core/config_yaml/", "core/report/config/",
+    "core/forecast/xml_edits.h", "core/crm_tools/injections.cpp",  # They edit a copy for a simulation.
+    "core/fencing/watchdog_record.cpp",  # It has a set of its own.
+    "core/hosts/secrets.cpp")  # It replaces every placeholder.
+MAY_EVALUATE_SETS = ("core/cib/", "core/scheduler/read/")
+REPLICATED_SETTINGS = "core/controller/replica/replicated_settings.cpp"
 
 MAX_GUIDE_WORDS = 40_000
 
@@ -268,6 +278,20 @@ def check_distributions(tree):
                 yield path, line_of(code, match.start()), f"{match.group(0)} differs between distributions: use {DISTRIBUTIONS}"
 
 
+def check_settings_readers(tree):
+    for path, text in tree.matching(r"^core/.*\.(h|cpp)$").items():
+        code = without_comments(text, keep_strings=True)
+        if not path.startswith(MAY_READ_NVPAIRS):
+            for match in READS_NVPAIR.finditer(code):
+                yield path, line_of(code, match.start()), "reads an nvpair: get the effective value from core/cib/settings.h"
+        if not path.startswith(MAY_EVALUATE_SETS):
+            for match in re.finditer(r"\b(read_blocks|read_properties|typed_properties)\(", code):
+                yield path, line_of(code, match.start()), "evaluates sets: get the effective value from core/cib/settings.h"
+        if path.startswith("core/controller/replica/") and path != REPLICATED_SETTINGS:
+            for match in re.finditer(r"\bcib::Settings\b", code):
+                yield path, line_of(code, match.start()), f"reads settings at this node's time: use {REPLICATED_SETTINGS}"
+
+
 def check_first_lines(tree):
     for path, text in tree.matching(r"(\.(h|cpp|py|sh|cmake|service)|CMakeLists\.txt)$").items():
         lines = text.split("\n")
@@ -387,8 +411,8 @@ def check_guide_size(tree):
         yield "docs/README.md", 1, f"the guides have {words} words, and the limit is {MAX_GUIDE_WORDS}"
 
 
-CHECKS = [check_layers, check_words, check_distributions, check_first_lines, check_readmes, check_unused, check_terms, check_links,
-          check_guide_size]
+CHECKS = [check_layers, check_words, check_distributions, check_settings_readers, check_first_lines, check_readmes, check_unused,
+          check_terms, check_links, check_guide_size]
 
 
 def main():

@@ -39,6 +39,21 @@ class Rules(unittest.TestCase):
                  "core/hosts/a.sh": "# dpkg\nsystemctl restart ssh.service\n"}
         self.assertEqual([text.split()[0] for text in complaints(tidy.check_distributions, files)], ["/var/log/corosync", "ssh.service"])
 
+    def test_only_one_reader_computes_settings(self):
+        for offence in ['set.children("nvpair");', 'set.find_child_by_attribute("nvpair", "name", name);', 'tag == "nvpair";',
+                        'root.select_node("//nvpair[@name=\'standby\']");', "cib::read_blocks(node, tag, ids, context, values);"]:
+            with self.subTest(offence):
+                files = {path: SPDX + offence for path in ["core/planner/a.cpp", "core/report/ui/a.cpp", "core/cib/a.cpp"]}
+                self.assertEqual(len(complaints(tidy.check_settings_readers, files)), 2)
+        files = {"core/planner/a.cpp": SPDX + '// "nvpair"\nset.append_child("nvpair");\nhelp("ID of the nvpair");\n',
+                 "core/report/config/a.cpp": SPDX + 'set.children("nvpair");\n'}
+        self.assertEqual(complaints(tidy.check_settings_readers, files), [])
+
+    def test_a_replica_does_not_read_settings_at_its_own_time(self):
+        files = {path: SPDX + "cib::Settings(document).cluster();\n"
+                 for path in ["core/controller/replica/actions.cpp", "core/controller/dc/a.cpp", tidy.REPLICATED_SETTINGS]}
+        self.assertEqual(len(complaints(tidy.check_settings_readers, files)), 1)
+
     def test_links_need_their_file_and_heading(self):
         files = {"docs/a.md": "# The `DC`, today\n[a](#the-dc-today) [b](b.md) [c](a.md#none) [d](https://example.org/x.md)\n",
                  "core/base/a.cpp": SPDX + "// See docs/c.md and docs/a.md.\n"}

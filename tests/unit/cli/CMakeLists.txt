@@ -4,6 +4,7 @@ mainstay_test(unit_cli LABEL unit
           grammar_test.cpp help_test.cpp hosts_test.cpp import_text_test.cpp injections_test.cpp iso8601_test.cpp metadata_rules_test.cpp moves_test.cpp
           older_syntax_test.cpp program_test.cpp resource_queries_test.cpp safe_changes_test.cpp sites_test.cpp ssh_test.cpp
           storage_fencing_test.cpp this_host_test.cpp unit_state_test.cpp untrusted_text_test.cpp pcs_lines_test.cpp
+          effective_values_test.cpp settings_test.cpp
   DEPENDS mainstay_crm_tools mainstay_bzip2)
 target_compile_definitions(unit_cli PRIVATE MAINSTAY_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_source_files_properties(moves_test.cpp PROPERTIES

@@ -74,7 +74,9 @@ TEST(InstanceLimits, RefuseOnlyNewCountsOverTheLimit) {
                        cib_edit::create(cib, "C ocf:heartbeat:Dummy replicas=5000 clone", false));
   EXPECT_TRUE(cib_edit::check_instance_limits(cib_edit::two_nodes(), cib));
   const auto check = [&cib](const std::string& line) {
-    return cib_edit::check_instance_limits(cib, typed_change(cib, line).edits);
+    cib::Document after = cib;
+    cib_edit::must_apply(after, typed_change(cib, line));
+    return cib_edit::check_instance_limits(cib, after);
   };
   EXPECT_TRUE(check("resource meta C-clone clone-max=10000"));
   for (const std::string name : {"clone-max", "clone-node-max", "promoted-max"}) {

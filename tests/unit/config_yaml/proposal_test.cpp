@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/access.h"
+#include "core/cib/history.h"
 #include "core/config_yaml/target_roles.h"
 #include "tests/unit/config_yaml/propose_text.h"
 
@@ -56,6 +57,25 @@ class Proposals : public testing::Test {
 
   cib::Document cib = *cib::Document::parse(kCluster, "cluster");
 };
+
+TEST_F(Proposals, FailIfStateOutsideTheFileOverridesAValue) {
+  cib::set_transient_attribute(cib, "node1", "standby", "off");
+  EXPECT_THAT(
+      apply("nodes: {node1: {attributes: {standby: 'on'}}}"),
+      HasSubstr(
+          "f:1: cannot set standby=on for node 'node1': the transient attribute standby=off"));
+  const std::string member =
+      "resources: {G: {group: {A: {agent: 'lsb:a'}}, meta: {is-managed: true}}}";
+  EXPECT_THAT(apply(member),
+              HasSubstr("is-managed=false in the set 'meta' of resource 'A' overrides it"));
+}
+
+TEST_F(Proposals, ReportAValueThatTheFileItselfOverrides) {
+  EXPECT_THAT(apply("properties: {stonith-enabled: true, fencing-enabled: true}"),
+              Not(HasSubstr("overrides")));
+  EXPECT_THAT(apply("properties: {stonith-enabled: false, fencing-enabled: true}"),
+              HasSubstr("cannot set stonith-enabled=false for the cluster: fencing-enabled=true"));
+}
 
 TEST_F(Proposals, CreateAndDeleteTheEntryOfAGuestNode) {
   EXPECT_THAT(apply("resources: {A: {agent: lsb:a, meta: {remote-node: vm}}}\nnodes: {vm: "
