@@ -14,7 +14,6 @@
 #include "core/base/format.h"
 #include "core/cib/failures.h"
 #include "core/cib/history.h"
-#include "core/cib/query.h"
 #include "core/cib/redaction.h"
 #include "core/cib/settings.h"
 #include "core/cib/value_kind.h"

@@ -63,7 +63,6 @@ bool is_newer(const Version& a, const Version& b) {
 
 Status Document::apply(const Change& change, const Origin& origin, WallTime now) {
   const Version before = version();
-  settings_.reset();
   tree().attributes.clear();
   Transaction transaction(tree().xml);
   if (Status done = perform_all(transaction, change); !done) {
@@ -83,6 +82,7 @@ Status Document::apply(const Change& change, const Origin& origin, WallTime now)
     count_status_update();
     return Done{};
   }
+  settings_.reset();
   if (std::vector<std::string> errors = errors_of(*this); !errors.empty()) {
     // Errors that stood there before do not stop a change: it may be the first step of the repair.
     transaction.undo();

@@ -13,7 +13,7 @@
 
 namespace mainstay::cib {
 
-pugi::xml_node References::find(const std::string& id) const {
+pugi::xml_node ReferenceIndex::find(const std::string& id) const {
   if (nodes_.empty()) {
     struct Walker : pugi::xml_tree_walker {
       explicit Walker(std::unordered_map<std::string_view, pugi::xml_node>& into) : nodes(into) {}
@@ -33,7 +33,7 @@ pugi::xml_node References::find(const std::string& id) const {
   return it == nodes_.end() ? pugi::xml_node() : it->second;
 }
 
-pugi::xml_node References::resolve(pugi::xml_node node) const {
+pugi::xml_node ReferenceIndex::resolve(pugi::xml_node node) const {
   const auto ref = node.attribute("id-ref");
   if (!ref) {
     return node;
@@ -44,7 +44,7 @@ pugi::xml_node References::resolve(pugi::xml_node node) const {
 
 namespace {
 
-void read_pairs(pugi::xml_node block, const References& ids, model::Values& into) {
+void read_pairs(pugi::xml_node block, const ReferenceIndex& ids, model::Values& into) {
   boost::container::small_vector<std::pair<std::string_view, const char*>, 16> pairs;
   for (const pugi::xml_node raw : block.children("nvpair")) {
     const pugi::xml_node pair = ids.resolve(raw);
@@ -69,7 +69,7 @@ void read_pairs(pugi::xml_node block, const References& ids, model::Values& into
 
 }  // namespace
 
-void read_blocks(pugi::xml_node parent, const char* tag, const References& ids,
+void read_blocks(pugi::xml_node parent, const char* tag, const ReferenceIndex& ids,
                  const RuleContext& context, model::Values& into, const std::string& first) {
   boost::container::small_vector<pugi::xml_node, 4> blocks;
   for (const pugi::xml_node child : parent.children(tag)) {
@@ -95,7 +95,8 @@ void read_blocks(pugi::xml_node parent, const char* tag, const References& ids,
   }
 }
 
-Defaults::Defaults(pugi::xml_node element, const References& ids) : element_(element), ids_(ids) {
+Defaults::Defaults(pugi::xml_node element, const ReferenceIndex& ids)
+    : element_(element), ids_(ids) {
   for (const pugi::xml_node block : element.children("meta_attributes")) {
     has_rules_ = has_rules_ || ids.resolve(block).child("rule");
   }
@@ -112,7 +113,7 @@ void Defaults::add(const RuleContext& context, model::Values& into) const {
   }
 }
 
-bool depends_on_node(pugi::xml_node parent, const char* tag, const References& ids) {
+bool depends_on_node(pugi::xml_node parent, const char* tag, const ReferenceIndex& ids) {
   for (const pugi::xml_node child : parent.children(tag)) {
     const pugi::xml_node rule = ids.resolve(ids.resolve(child).child("rule"));
     if (rule &&
@@ -133,7 +134,7 @@ void add_attributes(pugi::xml_node xml, std::initializer_list<std::string_view> 
   }
 }
 
-void read_own_meta(pugi::xml_node resource, const References& ids, const RuleContext& context,
+void read_own_meta(pugi::xml_node resource, const ReferenceIndex& ids, const RuleContext& context,
                    model::Values& into) {
   add_attributes(resource, {"id", "class", "provider", "type", "template", "description"}, into);
   read_blocks(resource, "meta_attributes", ids, context, into);

@@ -18,9 +18,9 @@ namespace mainstay::cib {
 
 /// The configuration's nodes by their id, for id-ref and templates; made when first asked, as most
 /// configurations use neither. The tree must outlive it, with its nodes as they were.
-class References {
+class ReferenceIndex {
  public:
-  explicit References(pugi::xml_node configuration) : configuration_(configuration) {}
+  explicit ReferenceIndex(pugi::xml_node configuration) : configuration_(configuration) {}
   /// The node itself, or what its id-ref names.
   pugi::xml_node resolve(pugi::xml_node node) const;
   pugi::xml_node find(const std::string& id) const;
@@ -36,14 +36,14 @@ class References {
 /// The nvpairs of all blocks named `tag` below `parent`, by falling score and of equal scores the
 /// last block first; the first value wins. Blocks whose rule fails are left out. `first`: id of a
 /// block that goes before all.
-void read_blocks(pugi::xml_node parent, const char* tag, const References& ids,
+void read_blocks(pugi::xml_node parent, const char* tag, const ReferenceIndex& ids,
                  const RuleContext& context, model::Values& into, const std::string& first = "");
 
 /// rsc_defaults or op_defaults: meta attributes of what does not say otherwise. Without rules they
 /// are the same for everything, and read once.
 class Defaults {
  public:
-  Defaults(pugi::xml_node element, const References& ids);
+  Defaults(pugi::xml_node element, const ReferenceIndex& ids);
   bool has_rules() const { return has_rules_; }
   bool empty() const { return !has_rules_ && values_.empty(); }
   /// Adds those that are not in `into` yet.
@@ -51,13 +51,13 @@ class Defaults {
 
  private:
   pugi::xml_node element_;
-  const References& ids_;
+  const ReferenceIndex& ids_;
   bool has_rules_ = false;
   model::Values values_;
 };
 
 /// Whether any rule in these blocks looks at a node's attributes.
-bool depends_on_node(pugi::xml_node parent, const char* tag, const References& ids);
+bool depends_on_node(pugi::xml_node parent, const char* tag, const ReferenceIndex& ids);
 
 /// The element's own attributes, but for those that are no meta attributes.
 void add_attributes(pugi::xml_node xml, std::initializer_list<std::string_view> others,
@@ -65,11 +65,11 @@ void add_attributes(pugi::xml_node xml, std::initializer_list<std::string_view> 
 
 /// A copy in `scratch` of a primitive with what it takes over from its template; itself if it has
 /// none.
-pugi::xml_node merge_template(pugi::xml_node primitive, const References& ids,
+pugi::xml_node merge_template(pugi::xml_node primitive, const ReferenceIndex& ids,
                               pugi::xml_node scratch);
 
 /// The meta attributes that a resource sets itself.
-void read_own_meta(pugi::xml_node resource, const References& ids, const RuleContext& context,
+void read_own_meta(pugi::xml_node resource, const ReferenceIndex& ids, const RuleContext& context,
                    model::Values& into);
 /// Adds what the parents set themselves, the defaults, and the parent's result, in this order.
 void inherit_meta(const model::Values& set_by_parents, const Defaults& defaults,
@@ -89,7 +89,8 @@ void identify_node(const std::string& name, const std::string& id, bool is_dc,
 void name_site(const std::string& cluster_name, model::Values& into);
 
 /// The cluster properties that are set.
-model::Values read_properties(pugi::xml_node configuration, const References& ids, Clock& clock);
+model::Values read_properties(pugi::xml_node configuration, const ReferenceIndex& ids,
+                              Clock& clock);
 /// A property that is missing or invalid has its default.
 model::ClusterSettings typed_properties(model::Values properties);
 

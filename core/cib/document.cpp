@@ -54,7 +54,7 @@ pugi::xml_node append_without_children(pugi::xml_node parent, const pugi::xml_no
 /// Appends to `outline` the elements of `whole` that an id-ref in it names. The walk also reaches
 /// those copies.
 void add_referenced(pugi::xml_node outline, const pugi::xml_node& whole) {
-  const References ids(whole);
+  const ReferenceIndex ids(whole);
   std::set<pugi::xml_node> added;
   for (pugi::xml_node part = outline.first_child(); part; part = part.next_sibling()) {
     part.find_node([&](const pugi::xml_node& each) {
@@ -232,7 +232,9 @@ std::string Document::attribute(const std::string& name) const {
 }
 
 void Document::set_attribute(const std::string& name, const std::string& value) {
-  settings_.reset();
+  if (name == "validate-with") {
+    settings_.reset();
+  }
   mainstay::cib::set_attribute(tree().cib(), name.c_str(), value);
 }
 

@@ -172,7 +172,8 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
   }
 }
 
-void mark_refreshed(Document& document, const std::vector<ActiveResource>& resources) {
+void mark_refreshed(Document& document, const Settings& settings,
+                    const std::vector<ActiveResource>& resources) {
   if (resources.empty()) {
     return;
   }
@@ -181,14 +182,13 @@ void mark_refreshed(Document& document, const std::vector<ActiveResource>& resou
   for (const ActiveResource& each : resources) {
     ids.push_back(each.resource);
     if (!in_maintenance.contains(each.node)) {
-      in_maintenance[each.node] = is_in_maintenance(document, each.node);
+      in_maintenance[each.node] = settings.is_in_maintenance(each.node);
     }
   }
   ids = undefined_resources(document, std::move(ids));
   const std::set<std::string> deleted(ids.begin(), ids.end());
-  const std::set<std::string> unmanaged = unmanaged_resources(document);
-  const bool stops_deleted =
-      parse_boolean(cluster_option(document, "stop-removed-resources")).value_or(true);
+  const std::set<std::string>& unmanaged = settings.unmanaged_resources();
+  const bool stops_deleted = settings.cluster().stop_removed_resources;
   for (const ActiveResource& each : resources) {
     model::Erasure erasure = model::Erasure::refresh;
     if (deleted.contains(each.resource)) {

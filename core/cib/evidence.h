@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/cib/document.h"
+#include "core/cib/settings.h"
 #include "core/model/agent_name.h"
 #include "core/model/erasure.h"
 
@@ -54,7 +55,8 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
                    model::Erasure erasure);
 /// The same after a refresh. Each mark records how the resource is managed now, because the
 /// administrator may end the maintenance before the probe is planned.
-void mark_refreshed(Document& document, const std::vector<ActiveResource>& resources);
+void mark_refreshed(Document& document, const Settings& settings,
+                    const std::vector<ActiveResource>& resources);
 /// Call it before a reload is recorded. Its entry counts as a start and replaces that of the
 /// promotion, so the instance would seem unpromoted.
 void keep_role(Document& document, const std::string& node, const std::string& resource);

@@ -78,7 +78,8 @@ class Properties {
 
 }  // namespace
 
-model::Values read_properties(pugi::xml_node configuration, const References& ids, Clock& clock) {
+model::Values read_properties(pugi::xml_node configuration, const ReferenceIndex& ids,
+                              Clock& clock) {
   RuleContext context;
   context.clock = &clock;
   model::Values values;

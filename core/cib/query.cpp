@@ -9,17 +9,13 @@
 
 #include <pugixml.hpp>
 
-#include "core/base/check.h"
 #include "core/base/format.h"
 #include "core/base/text.h"
-#include "core/cib/duration.h"
 #include "core/cib/failures.h"
 #include "core/cib/history.h"
-#include "core/cib/options.h"
 #include "core/cib/settings.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
-#include "core/cib/value_kind.h"
 #include "core/model/erasure.h"
 #include "core/model/operation_codes.h"
 #include "core/model/setback.h"
@@ -46,53 +42,7 @@ bool is_failed_stop(const pugi::xml_node& operation) {
          (status > 0 || operation.attribute("rc-code").as_int() != 0);
 }
 
-bool is_unmanaged(const pugi::xml_node& configuration, const pugi::xml_node& primitive) {
-  const auto own = [](const pugi::xml_node& owner, const char* name) -> std::optional<bool> {
-    for (const pugi::xml_node& set : owner.children("meta_attributes")) {
-      if (const pugi::xml_node pair = child_with(set, "nvpair", "name", name)) {
-        return parse_boolean(value_of(pair, "value"));
-      }
-    }
-    return std::nullopt;
-  };
-  const auto inherited = [&](const char* name) {
-    for (pugi::xml_node owner = primitive; owner.parent() != configuration;
-         owner = owner.parent()) {
-      if (const std::optional<bool> value = own(owner, name)) {
-        return value;
-      }
-    }
-    return own(configuration.child("rsc_defaults"), name);
-  };
-  return !inherited("is-managed").value_or(true) || inherited("maintenance").value_or(false);
-}
-
 }  // namespace
-
-std::string cluster_option(const Document& document, std::string_view name) {
-  const Option* const known = find_option(OptionOwner::cluster, name);
-  MAINSTAY_CHECK(known != nullptr);
-  const std::string fallback(known->fallback);
-  const pugi::xml_node config =
-      TreeAccess::outline_of(document).configuration().child("crm_config");
-  for (const std::string_view each : {known->name, known->older}) {
-    for (const pugi::xml_node set : config.children("cluster_property_set")) {
-      const pugi::xml_node option =
-          set.find_child_by_attribute("nvpair", "name", std::string(each).c_str());
-      if (option && !set.child("rule")) {
-        return option.attribute("value").as_string(fallback.c_str());
-      }
-    }
-  }
-  return fallback;
-}
-
-Duration cluster_duration(const Document& document, std::string_view name) {
-  const auto written = parse_duration(cluster_option(document, name));
-  return written ? *written
-                 : parse_duration(std::string(find_option(OptionOwner::cluster, name)->fallback))
-                       .value_or(Duration(0));
-}
 
 bool is_unconfigured(const Document& document) {
   const auto sections = document.root().child("configuration").children();
@@ -105,54 +55,13 @@ bool is_unconfigured(const Document& document) {
   });
 }
 
-bool is_in_maintenance(const Document& document, const std::string& node) {
-  const pugi::xml_node entry = document.root()
-                                   .child("configuration")
-                                   .child("nodes")
-                                   .find_child_by_attribute("node", "uname", node.c_str());
-  const auto attributes = entry.children("instance_attributes");
-  return is_true(cluster_option(document, "maintenance-mode")) ||
-         std::any_of(attributes.begin(), attributes.end(), [&](const pugi::xml_node& set) {
-           return is_true(set.find_child_by_attribute("nvpair", "name", "maintenance")
-                              .attribute("value")
-                              .value());
+bool fences_the_unknown(const Settings& settings) {
+  const pugi::xml_node resources =
+      settings.document().root().child("configuration").child("resources");
+  return settings.cluster().fences_at_startup() &&
+         resources.find_node([](const pugi::xml_node& node) {
+           return node.attribute("class").value() == std::string_view("stonith");
          });
-}
-
-bool is_managed(const Document& document, const std::string& node, const std::string& resource) {
-  const pugi::xml_node configuration = document.root().child("configuration");
-  const pugi::xml_node primitive =
-      configuration.child("resources").find_node([&](const pugi::xml_node& each) {
-        return resource == value_of(each, "id") && each.name() == std::string_view("primitive");
-      });
-  return primitive && !is_unmanaged(configuration, primitive) && !is_in_maintenance(document, node);
-}
-
-std::set<std::string> unmanaged_resources(const Document& document) {
-  std::set<std::string> unmanaged;
-  const pugi::xml_node configuration = document.root().child("configuration");
-  configuration.child("resources").find_node([&](const pugi::xml_node& each) {
-    if (each.name() == std::string_view("primitive") && is_unmanaged(configuration, each)) {
-      unmanaged.emplace(value_of(each, "id"));
-    }
-    return false;
-  });
-  return unmanaged;
-}
-
-bool is_fencing_enabled(const Document& document) {
-  return is_true(cluster_option(document, "fencing-enabled"));
-}
-
-bool fences_at_startup(const Document& document) {
-  return is_fencing_enabled(document) && is_true(cluster_option(document, "startup-fencing"));
-}
-
-bool fences_the_unknown(const Document& document) {
-  const pugi::xml_node resources = document.root().child("configuration").child("resources");
-  return fences_at_startup(document) && resources.find_node([](const pugi::xml_node& node) {
-    return node.attribute("class").value() == std::string_view("stonith");
-  });
 }
 
 bool lists_node(const Document& document, const std::string& uname) {

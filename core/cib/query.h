@@ -2,42 +2,21 @@
 // The few questions that the controller asks a CIB, for those who may not see XML.
 #pragma once
 
-#include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/time.h"
 #include "core/cib/document.h"
+#include "core/cib/settings.h"
 
 namespace mainstay::cib {
-
-/// A property of crm_config (see options.h) without a rule, or its default.
-std::string cluster_option(const Document& document, std::string_view name);
-
-/// The same for a length of time; the default also for what is no length of time.
-Duration cluster_duration(const Document& document, std::string_view name);
 
 /// Whether nobody has configured anything yet: nothing but the list of nodes, which the cluster
 /// writes by itself.
 bool is_unconfigured(const Document& document);
 
-/// Whether the configuration says so: of the node, or of the whole cluster.
-bool is_in_maintenance(const Document& document, const std::string& node);
-
-/// False if the node, the resource or one of its parents is in maintenance mode, or if the resource
-/// is unmanaged or does not exist. Rules are not evaluated.
-bool is_managed(const Document& document, const std::string& node, const std::string& resource);
-/// The primitives that their meta attributes, or inherited ones, make unmanaged on every node.
-std::set<std::string> unmanaged_resources(const Document& document);
-
-bool is_fencing_enabled(const Document& document);
-
-/// Whether a node that the cluster has not seen is unclean.
-bool fences_at_startup(const Document& document);
-
 /// Whether a node is fenced of which nobody knows what it runs.
-bool fences_the_unknown(const Document& document);
+bool fences_the_unknown(const Settings& settings);
 
 /// Whether configuration/nodes has an entry of that name.
 bool lists_node(const Document& document, const std::string& uname);

@@ -2,21 +2,12 @@
 #include "core/cib/remote_nodes.h"
 
 #include "core/base/format.h"
+#include "core/cib/attribute_sets.h"
+#include "core/cib/previous_settings.h"
 #include "core/cib/status.h"
-#include "core/cib/value_kind.h"
 
 namespace mainstay::cib {
 namespace {
-
-std::string own_meta(const pugi::xml_node& resource, std::string_view name) {
-  std::string value;
-  for (const pugi::xml_node& set : resource.children("meta_attributes")) {
-    if (const pugi::xml_node pair = child_with(set, "nvpair", "name", name)) {
-      value = value_of(pair, "value");
-    }
-  }
-  return value;
-}
 
 RemoteDefinition definition_from(const pugi::xml_node& resource, RemoteDefinition::Kind kind) {
   RemoteDefinition definition{.kind = kind,
@@ -27,8 +18,7 @@ RemoteDefinition definition_from(const pugi::xml_node& resource, RemoteDefinitio
       definition.settings += formatted("{}={}\n", value_of(pair, "name"), value_of(pair, "value"));
     }
   }
-  definition.is_managed = parse_boolean(own_meta(resource, "is-managed")).value_or(true) &&
-                          !parse_boolean(own_meta(resource, "maintenance")).value_or(false);
+  definition.was_managed = previous::is_managed_remote(resource);
   return definition;
 }
 
@@ -39,7 +29,7 @@ void add_definition(const pugi::xml_node& resource, RemoteDefinitions& all) {
   } else if (value_of(resource, "type") == "remote" &&
              value_of(resource, "provider") == "pacemaker") {
     all.emplace(value_of(resource, "id"), definition_from(resource, Kind::remote));
-  } else if (const std::string guest = own_meta(resource, "remote-node"); !guest.empty()) {
+  } else if (const std::string_view guest = guest_option(resource, "remote-node"); !guest.empty()) {
     all.emplace(guest, definition_from(resource, Kind::guest));
   }
 }

@@ -27,10 +27,10 @@ inline constexpr const char* kRemoteUnseen = "mainstay-unseen";
 struct RemoteDefinition {
   enum class Kind { remote, guest, bundle };
   Kind kind = Kind::remote;
-  std::string resource{};  ///< the connection, the container or the bundle
-  bool is_cloned = false;  ///< the scheduler then creates no node
-  std::string settings{};  ///< differs if a parameter or meta attribute differs
-  bool is_managed = true;
+  std::string resource{};   ///< the connection, the container or the bundle
+  bool is_cloned = false;   ///< the scheduler then creates no node
+  std::string settings{};   ///< differs if a parameter or meta attribute differs
+  bool was_managed = true;  ///< see previous_settings.h
 };
 /// By node name, or by the id of a bundle that has a primitive.
 using RemoteDefinitions = std::map<std::string, RemoteDefinition>;

@@ -10,7 +10,8 @@
 #include "core/cib/clock.h"
 #include "core/cib/history.h"
 #include "core/cib/older_names.h"
-#include "core/cib/query.h"
+#include "core/cib/previous_settings.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
@@ -116,7 +117,7 @@ class Settings::Source {
   }
 
   Clock clock;
-  References ids;
+  ReferenceIndex ids;
 
  private:
   static model::AgentName agent_in(const pugi::xml_node& definition) {
@@ -154,6 +155,13 @@ class Settings::Source {
 std::string value_in(const model::Values& values, std::string_view name) {
   const auto found = values.find(name);
   return found == values.end() ? std::string() : found->second;
+}
+
+Settings Settings::of_previous_release(const Document& document) {
+  Settings view(document, LocalTime{});
+  view.is_previous_ = true;
+  view.cluster_ = std::make_shared<model::ClusterSettings>(previous::properties(document));
+  return view;
 }
 
 Settings Settings::origins() const {
@@ -238,6 +246,9 @@ model::Values Settings::values_of(const pugi::xml_node& owner, const char* set_t
 }
 
 bool Settings::is_in_maintenance(const std::string& node) const {
+  if (is_previous_) {
+    return cluster().maintenance_mode || previous::has_maintenance_attribute(document_, node);
+  }
   return cluster().maintenance_mode ||
          (is_true(value_in(permanent_attributes(node), "maintenance")) &&
           is_true(transient_attribute(document_, node, "maintenance").value_or("true")));
@@ -256,7 +267,9 @@ bool Settings::is_in_promotable_clone(const pugi::xml_node& resource) const {
 }
 
 const std::set<std::string>& Settings::unmanaged_resources() const {
-  if (!unmanaged_) {
+  if (!unmanaged_ && is_previous_) {
+    unmanaged_ = std::make_shared<std::set<std::string>>(previous::unmanaged_resources(document_));
+  } else if (!unmanaged_) {
     unmanaged_ = known_or_computed(document_, now_, &KnownSettings::unmanaged, [this] {
       const Document::Tree& tree = TreeAccess::of(document_);
       Source source(tree, now_, false);
@@ -268,9 +281,15 @@ const std::set<std::string>& Settings::unmanaged_resources() const {
   return *unmanaged_;
 }
 
+bool Settings::is_unmanaged(const RemoteDefinition& node) const {
+  return is_previous_ ? !node.was_managed : unmanaged_resources().contains(node.resource);
+}
+
 bool Settings::is_managed(const std::string& node, const std::string& resource) const {
-  return has_resource(document_, resource) && !unmanaged_resources().contains(resource) &&
-         !cluster().maintenance_mode && !is_true(value_in(attributes(node), "maintenance"));
+  // attributes() would also copy the fail counts, of which there can be thousands.
+  const auto transient = transient_attribute(document_, node, "maintenance");
+  return !is_in_maintenance(node) && !is_true(transient.value_or("")) &&
+         !unmanaged_resources().contains(resource);
 }
 
 }  // namespace mainstay::cib

@@ -15,6 +15,8 @@
 
 namespace mainstay::cib {
 
+struct RemoteDefinition;
+
 /// Empty if it is not set.
 std::string value_in(const model::Values& values, std::string_view name);
 
@@ -24,6 +26,9 @@ class Settings {
  public:
   explicit Settings(const Document& document) : Settings(document, document.time()) {}
   Settings(const Document& document, LocalTime now) : document_(document), now_(now) {}
+
+  /// For a replica at protocol level 5: see previous_settings.h.
+  static Settings of_previous_release(const Document& document);
 
   const Document& document() const { return document_; }
   /// A view whose model::Values have the ID of the set that provides a value instead of that value.
@@ -58,7 +63,9 @@ class Settings {
   /// The resources that their meta attributes make unmanaged on every node. It is kept like
   /// cluster().
   const std::set<std::string>& unmanaged_resources() const;
-  /// Whether the primitive exists and the cluster may start and stop it on that node.
+  /// The same for the resource that provides a remote or guest node.
+  bool is_unmanaged(const RemoteDefinition& node) const;
+  /// Whether the cluster may start and stop a configured resource on that node.
   bool is_managed(const std::string& node, const std::string& resource) const;
 
  private:
@@ -69,6 +76,7 @@ class Settings {
   const Document& document_;
   LocalTime now_;
   bool yields_set_ids_ = false;
+  bool is_previous_ = false;
   mutable std::shared_ptr<Source> outline_;
   mutable std::shared_ptr<Source> whole_;
   mutable std::shared_ptr<const model::ClusterSettings> cluster_;

@@ -5,7 +5,6 @@
 
 #include <pugixml.hpp>
 
-#include "core/cib/query.h"
 #include "core/cib/settings.h"
 #include "core/cib/status.h"
 #include "core/cib/value_kind.h"

@@ -16,7 +16,7 @@ static model::Role operation_role(pugi::xml_node op) {
                                                                          : role;
 }
 
-pugi::xml_node merge_template(pugi::xml_node primitive, const References& ids,
+pugi::xml_node merge_template(pugi::xml_node primitive, const ReferenceIndex& ids,
                               pugi::xml_node scratch) {
   const std::string name = primitive.attribute("template").value();
   if (name.empty()) {

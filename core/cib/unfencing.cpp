@@ -3,7 +3,6 @@
 
 #include <pugixml.hpp>
 
-#include "core/cib/query.h"
 #include "core/cib/tree.h"
 
 namespace mainstay::cib {
@@ -16,8 +15,9 @@ bool mentions_unfencing(const pugi::xml_node& section) {
   }));
 }
 
-bool uses_unfencing(const Document& document) {
-  return is_fencing_enabled(document) && mentions_unfencing(document.root().child("configuration"));
+bool uses_unfencing(const Settings& settings) {
+  return settings.cluster().fencing_enabled &&
+         mentions_unfencing(settings.document().root().child("configuration"));
 }
 
 }  // namespace mainstay::cib

@@ -2,7 +2,7 @@
 // Whether a configuration uses fabric fencing.
 #pragma once
 
-#include "core/cib/document.h"
+#include "core/cib/settings.h"
 
 namespace pugi {
 class xml_node;
@@ -14,6 +14,6 @@ namespace mainstay::cib {
 bool mentions_unfencing(const pugi::xml_node& section);
 
 /// The same for a whole cluster with fencing. Its fenced nodes may still be running.
-bool uses_unfencing(const Document& document);
+bool uses_unfencing(const Settings& settings);
 
 }  // namespace mainstay::cib

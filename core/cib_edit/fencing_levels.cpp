@@ -8,9 +8,6 @@
 #include <pugixml.hpp>
 
 #include "core/base/number.h"
-#include "core/base/text.h"
-#include "core/cib/duration.h"
-#include "core/cib/query.h"
 #include "core/cib/settings.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"

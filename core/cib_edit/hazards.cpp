@@ -11,9 +11,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/text.h"
 #include "core/cib/duration.h"
-#include "core/cib/query.h"
 #include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"

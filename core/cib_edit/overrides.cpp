@@ -286,7 +286,7 @@ class OverrideSearch {
   const ipc::ClusterStatus* cluster_;
   cib::Settings settings_;
   cib::Settings origins_;
-  cib::References sets_;
+  cib::ReferenceIndex sets_;
   std::map<std::string_view, pugi::xml_node> resources_;
 };
 

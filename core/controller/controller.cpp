@@ -121,6 +121,7 @@ Controller::State::State(model::Node self, Replica stored, const std::string& in
 
 std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
   node_.begin(now);
+  replica_.set_local_time(now.local());
   if (!node_.is<Terminated>() && depends_on_all_messages(event)) {
     receive_deferred(true);
   }

@@ -79,24 +79,30 @@ void Controller::State::receive_deferred(bool is_urgent) {
 }
 
 void Controller::State::receive(std::uint32_t from, Envelope envelope) {
-  if (!holds_one_of<Offer, EndRound, Snapshot>(envelope.message)) {
-    if (node_.is<Receiving>()) {
-      join_.keep(from, std::move(envelope));
-      return;
+  const auto apply_message = [&] {
+    const std::uint64_t position = replica_.position();
+    apply(from, envelope.sent, envelope.message);
+    if (replica_.position() != position && !is_planned(envelope.message)) {
+      local_actions_.note_surprise();
     }
-    const auto member = node_.nodes().members().find(from);
-    if ((!node_.is<InCluster>() && !node_.is<LocalShutdown>()) ||
-        member == node_.nodes().members().end() || member->second.session != envelope.session) {
-      return;  // sent before its sender took over our state, or in another partition
-    }
-    observe(from, envelope);
+    remote_handler_.apply_connection_results(envelope.sent);
+  };
+  if (holds_one_of<Offer, EndRound, Snapshot>(envelope.message)) {
+    apply_message();
+    replica_.set_local_time(node_.now().local());  // A round can replace the replica.
+    return;
   }
-  const std::uint64_t position = replica_.position();
-  apply(from, envelope.sent, envelope.message);
-  if (replica_.position() != position && !is_planned(envelope.message)) {
-    local_actions_.note_surprise();
+  if (node_.is<Receiving>()) {
+    join_.keep(from, std::move(envelope));
+    return;
   }
-  remote_handler_.apply_connection_results(envelope.sent);
+  const auto member = node_.nodes().members().find(from);
+  if ((!node_.is<InCluster>() && !node_.is<LocalShutdown>()) ||
+      member == node_.nodes().members().end() || member->second.session != envelope.session) {
+    return;  // sent before its sender took over our state, or in another partition
+  }
+  observe(from, envelope);
+  replica_.at_time_of(envelope.sent, apply_message);
 }
 
 /// The side effects of any valid message.

@@ -10,7 +10,6 @@
 #include "core/agent_kit/agent_verdict.h"
 #include "core/base/format.h"
 #include "core/cib/duration.h"
-#include "core/cib/query.h"
 #include "core/cib/settings.h"
 #include "core/cib_edit/fence_registration.h"
 #include "core/cib_edit/fencing_levels.h"

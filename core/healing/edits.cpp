@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "core/base/format.h"
 #include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"

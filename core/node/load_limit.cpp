@@ -8,8 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "core/base/number.h"
-#include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/model/node_activity.h"
 
 namespace mainstay::node {
@@ -32,17 +31,15 @@ std::optional<model::AttributeUpdate> LoadLimit::review(const cib::Document& cib
     return std::nullopt;
   }
   next_review_ = now + kInterval;
-  const auto option = [&](const char* name) {
-    return leading_number<std::size_t>(cib::cluster_option(cib, name)).value_or(0);
-  };
-  const std::size_t threshold = option("load-threshold");
+  const cib::Settings settings(cib);
+  const std::size_t threshold = settings.cluster().load_threshold;
   if (threshold == 0) {
     return std::nullopt;  // The DC then ignores the attribute.
   }
   const std::string text = files_.read("/proc/loadavg", kMaxText).value_or("");
   const Load load{std::strtod(text.c_str(), nullptr),
                   static_cast<std::size_t>(std::max(1L, ::sysconf(_SC_NPROCESSORS_ONLN)))};
-  const auto limit = action_limit_at(load, threshold, option("node-action-limit"));
+  const auto limit = action_limit_at(load, threshold, settings.cluster().node_action_limit);
   const model::AttributeUpdate update{
       .name = model::kActionLimitAttribute,
       .value = limit ? std::optional(std::to_string(*limit)) : std::nullopt,

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/cib/unfencing.h"
 #include "core/cib/value_kind.h"
 #include "core/metrics/role_checks.h"
@@ -19,8 +19,9 @@ Duration validity(const RoleAnswers::Moment& at) {
   if (!at.until_missed) {
     return kLongest;
   }
-  const bool is_powered_off = cib::is_fencing_enabled(at.cib) && !cib::uses_unfencing(at.cib);
-  return std::min({kLongest, cib::cluster_duration(at.cib, "lost-daemon-timeout") / 2,
+  const cib::Settings settings(at.cib);
+  const bool is_powered_off = settings.cluster().fencing_enabled && !cib::uses_unfencing(settings);
+  return std::min({kLongest, settings.cluster().lost_daemon_timeout / 2,
                    is_powered_off ? kLongest : *at.until_missed / 2});
 }
 
@@ -36,8 +37,7 @@ std::optional<Serving> present_state(const std::string& id, const RoleAnswers::M
   }
   // The stops that follow may take long to reach this resource.
   const bool must_stop =
-      !local.has_quorum &&
-      !cib::is_one_of(cib::cluster_option(at.cib, "no-quorum-policy"), {"ignore", "freeze"});
+      !local.has_quorum && cib::Settings(at.cib).cluster().stops_without_quorum();
   if (local.is_cut_off || (must_stop && state == Serving::promoted)) {
     return Serving::stopped;
   }

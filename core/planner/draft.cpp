@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "core/base/format.h"
-#include "core/cib/query.h"
 #include "core/cib/settings.h"
 
 namespace mainstay::planner {

@@ -3,7 +3,6 @@
 // after it. So it waits until the source has probed the resource, is fenced or has lost its
 // container.
 #include "core/base/format.h"
-#include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/settings.h"
 #include "core/cib/unseen_nodes.h"

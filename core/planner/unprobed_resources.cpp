@@ -10,7 +10,6 @@
 
 #include "core/cib/evidence.h"
 #include "core/cib/kept_failures.h"
-#include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/settings.h"
 #include "core/cib/unseen_nodes.h"

@@ -9,7 +9,6 @@
 
 #include "core/base/format.h"
 #include "core/base/number.h"
-#include "core/cib/query.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/settings.h"
 #include "core/cib/value_kind.h"

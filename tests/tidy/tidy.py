@@ -111,7 +111,7 @@ MAY_READ_NVPAIRS = (
     "core/fencing/watchdog_record.cpp",  # It has a set of its own.
     "core/hosts/secrets.cpp")  # It replaces every placeholder.
 MAY_EVALUATE_SETS = ("core/cib/", "core/scheduler/read/")
-REPLICATED_SETTINGS = "core/controller/replica/replicated_settings.cpp"
+REPLICATED_SETTINGS = "core/controller/replica/replicated_cib.h"
 
 MAX_GUIDE_WORDS = 40_000
 
@@ -288,7 +288,7 @@ def check_settings_readers(tree):
             for match in re.finditer(r"\b(read_blocks|read_properties|typed_properties)\(", code):
                 yield path, line_of(code, match.start()), "evaluates sets: get the effective value from core/cib/settings.h"
         if path.startswith("core/controller/replica/") and path != REPLICATED_SETTINGS:
-            for match in re.finditer(r"\bcib::Settings\b", code):
+            for match in re.finditer(r"\bcib::Settings( \w+)?[({](?!\)|LocalTime )", code):
                 yield path, line_of(code, match.start()), f"reads settings at this node's time: use {REPLICATED_SETTINGS}"
 
 

@@ -252,19 +252,22 @@ std::vector<model::RecordView::Node> RecordKeeper::others_of(const std::string& 
 
 RecordKeeper::Configured& RecordKeeper::configured() const {
   if (const std::string& digest = node_.replica().configurations().digest();
-      configured_.digest != digest || configured_.is_managed.size() > records::kMaxRecords) {
+      configured_.digest != digest || configured_.is_defined.size() > records::kMaxRecords) {
     configured_ = {.digest = digest};
   }
   return configured_;
 }
 
 std::string RecordKeeper::limitation() const {
-  std::optional<bool>& has_power_fencing = configured().has_power_fencing;
-  if (!has_power_fencing) {
-    has_power_fencing = cib::is_fencing_enabled(node_.cib()) && !cib::uses_unfencing(node_.cib());
+  const cib::Settings settings = node_.settings();
+  std::optional<bool>& uses_unfencing = configured().uses_unfencing;
+  if (!uses_unfencing && settings.cluster().fencing_enabled) {
+    uses_unfencing = cib::uses_unfencing(settings);
   }
+  const bool has_power_fencing =
+      settings.cluster().fencing_enabled && !uses_unfencing.value_or(false);
   const model::View& view = node_.view();
-  if (!*has_power_fencing && view.configured.size() > 1) {
+  if (!has_power_fencing && view.configured.size() > 1) {
     return view.configured.size() == 2
                ? "a cluster of two nodes requires fencing that powers a node off, or it cannot "
                  "continue after the loss of a node"
@@ -279,15 +282,15 @@ std::string RecordKeeper::limitation() const {
 
 model::RecordView RecordKeeper::view_of(const std::string& resource) const {
   const std::string owner = owner_of(resource);
-  std::map<std::string, bool>& is_managed = configured().is_managed;
-  if (!is_managed.contains(owner)) {
-    is_managed[owner] = cib::is_managed(node_.cib(), node_.self().name, owner);
+  std::map<std::string, bool>& is_defined = configured().is_defined;
+  if (!is_defined.contains(owner)) {
+    is_defined[owner] = cib::has_resource(node_.cib(), owner);
   }
   const records::Record record = ledger_.record_of(owner);
   return {.value = record.value,
           .version = version_text(record.version),
           .is_durable = is_durable(owner),
-          .is_managed = is_managed[owner],
+          .is_managed = is_defined[owner] && node_.settings().is_managed(node_.self().name, owner),
           .is_idle = node_.is_idle(),
           .limitation = limitation(),
           .nodes = nodes_of(owner)};

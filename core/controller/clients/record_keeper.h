@@ -53,8 +53,8 @@ class RecordKeeper {
   /// Reading the CIB may have to rebuild its tree, so these are kept until it changes.
   struct Configured {
     std::string digest;
-    std::map<std::string, bool> is_managed = {};
-    std::optional<bool> has_power_fencing = {};
+    std::map<std::string, bool> is_defined = {};
+    std::optional<bool> uses_unfencing = {};
     bool is_pruned = false;
   };
 

@@ -77,6 +77,12 @@ class Context {
 
   const Replica& replica() const { return replica_; }
   const cib::Document& cib() const { return replica_.document(); }
+  /// At this node's time.
+  cib::Settings settings() const { return {cib(), now_.local()}; }
+  /// The same, but as the replicas of this protocol level read it, because they act on it too.
+  bool is_in_maintenance(const std::string& node) const {
+    return replica_.settings_at(now_.local()).is_in_maintenance(node);
+  }
   bool supports(Feature feature) const { return replica_.supports(feature); }
   const ClusterNodes& nodes() const { return replica_.nodes(); }
   const Attributes& attributes() const { return replica_.attributes(); }

@@ -4,12 +4,13 @@
 
 #include "core/base/time.h"
 #include "core/cib/query.h"
+#include "core/cib/settings.h"
 
 namespace mainstay::controller {
 
 /// How long the cluster waits for a mainstayd whose host is a corosync member.
 inline Duration lost_daemon_timeout(const cib::Document& document) {
-  return cib::cluster_duration(document, "lost-daemon-timeout");
+  return cib::Settings(document).cluster().lost_daemon_timeout;
 }
 
 /// The time in which a daemon that restarts is usually back in its cluster.

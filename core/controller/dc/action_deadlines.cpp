@@ -5,7 +5,7 @@
 #include <optional>
 #include <set>
 
-#include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/controller/local/local_operations.h"
 #include "core/model/node_activity.h"
 
@@ -14,7 +14,7 @@ namespace {
 
 /// A node reports a queue only after some time, so a short delay would cause failures.
 Duration answer_grace(const cib::Document& cib) {
-  return std::max(Duration{60'000}, cib::cluster_duration(cib, "cluster-delay"));
+  return std::max(Duration{60'000}, cib::Settings(cib).cluster().cluster_delay);
 }
 
 /// A chained monitor begins only after its start.

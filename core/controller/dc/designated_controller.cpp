@@ -12,7 +12,6 @@
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
 #include "core/cib/node_state.h"
-#include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
 #include "core/controller/dc/expected_losses.h"
 #include "core/controller/dc/missing_daemons.h"
@@ -31,27 +30,21 @@ constexpr Duration kSlowPlan{10'000};
 constexpr Duration kProbingTime{3'000};  ///< see continues_probes()
 constexpr int kMaxWastedPlans = 2;       ///< see defers_messages()
 
-std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
-  const auto value = parse_number<std::size_t>(cib::cluster_option(cib, option)).value_or(0);
-  return value == 0 ? fallback : std::min(value, fallback);
-}
-
-bool is_throttled(const cib::Document& cib) {
-  return leading_number<int>(cib::cluster_option(cib, "load-threshold")).value_or(0) > 0;
+std::size_t limit_of(std::size_t configured, std::size_t fallback) {
+  return configured == 0 ? fallback : std::min(configured, fallback);
 }
 
 ActionBudget budget_of(const Context& node, const QuickActions& quick) {
-  const cib::Document& cib = node.cib();
-  const auto is_set = [&](const std::string& option) {
-    return limit_of(cib, option, ActionBudget::kNoLimit) != ActionBudget::kNoLimit;
-  };
+  const cib::Settings settings = node.settings();
+  const model::ClusterSettings& limits = settings.cluster();
   // An administrator's limit counts every action in full.
-  const bool is_exact = is_set("batch-limit") || is_set("node-action-limit") || is_throttled(cib);
-  ActionBudget budget(limit_of(cib, "batch-limit", kBatchLimit),
-                      limit_of(cib, "node-action-limit", kNodeLimit), node.in_flight(),
-                      limit_of(cib, "migration-limit", ActionBudget::kNoLimit),
+  const bool is_exact =
+      limits.batch_limit > 0 || limits.node_action_limit > 0 || limits.load_threshold > 0;
+  ActionBudget budget(limit_of(limits.batch_limit, kBatchLimit),
+                      limit_of(limits.node_action_limit, kNodeLimit), node.in_flight(),
+                      limit_of(limits.migration_limit, ActionBudget::kNoLimit),
                       is_exact ? nullptr : &quick);
-  if (is_throttled(cib)) {
+  if (limits.load_threshold > 0) {
     for (const auto& [name, attributes] : node.attributes().private_values()) {
       if (const auto limit = attributes.find(model::kActionLimitAttribute);
           limit != attributes.end()) {
@@ -391,7 +384,7 @@ TimePoint DesignatedController::next_plan_time(bool alone) {
   }
   term_->outdated_since = term_->outdated_since.value_or(now);
   return std::max(log_.pace.next(now),
-                  *term_->outdated_since + cib::cluster_duration(node_.cib(), "transition-delay"));
+                  *term_->outdated_since + node_.settings().cluster().transition_delay);
 }
 
 /// Returns whether the newest plan is complete and up to date.
@@ -623,7 +616,7 @@ void DesignatedController::note_probed(const planner::Plan& plan) {
 }
 
 void DesignatedController::arm_recheck(std::optional<WallTime> due) {
-  const Duration interval = cib::cluster_duration(node_.cib(), "cluster-recheck-interval");
+  const Duration interval = node_.settings().cluster().recheck_interval;
   const bool polled = interval > Duration{0};  // as in Pacemaker, zero switches the polling off
   if (due) {
     const auto until =
@@ -810,7 +803,7 @@ void DesignatedController::watch_lost() {
       since.erase(id);
       continue;
     }
-    const bool is_tolerated = cib::is_in_maintenance(node_.cib(), member.name);
+    const bool is_tolerated = node_.is_in_maintenance(member.name);
     const TimePoint due = since.emplace(id, node_.now().steady).first->second +
                           (is_tolerated ? kAbsenceTimeout : lost_daemon_timeout(node_.cib()));
     if (term_->given_up.contains(id) ||

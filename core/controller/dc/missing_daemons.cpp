@@ -3,7 +3,6 @@
 
 #include <set>
 
-#include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
 
 namespace mainstay::controller {
@@ -25,7 +24,7 @@ std::vector<std::string> missing_daemons(const Context& node,
       texts.push_back(
           member.name +
           " is a corosync member, but its mainstayd is not running. Its resources are unmanaged " +
-          (cib::is_in_maintenance(node.cib(), member.name)
+          (node.is_in_maintenance(member.name)
                ? "until mainstayd returns or the node leaves maintenance mode"
                : "until mainstayd returns, for at most " + limit() + " s (lost-daemon-timeout)"));
     }

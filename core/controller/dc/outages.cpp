@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/controller/dc/setback_edits.h"
 #include "core/controller/replica/operation_records.h"
@@ -249,14 +250,14 @@ void Outages::fail_over(Context& node, const model::Setback& setback, const Site
             "moving a resource to a node that has what its own node lacks",
             {{"resource", setback.resource}, {"node", holder.node}});
   // The ban of the holder is the last message, because it starts the move.
-  const std::string key = formatted("{}#{}_0", setback.resource, model::kNodeCheckTask);
+  const std::string key = cib::failure_key(setback.resource, model::kNodeCheckTask, Duration{0});
   for (const auto& [name, reason] : lacking) {
-    node.send(NodeAttribute{name, "last-failure-" + key,
+    node.send(NodeAttribute{name, cib::last_failure_name(key),
                             std::to_string(to_unix_seconds(node.now().wall))});
     if (!reason.empty()) {
       node.send(NodeAttribute{name, model::outage_attribute(setback.resource), reason});
     }
-    node.send(NodeAttribute{name, "fail-count-" + key, "INFINITY"});
+    node.send(NodeAttribute{name, cib::fail_count_name(key), cib::kFatalFailCount});
   }
 }
 

@@ -4,7 +4,6 @@
 #include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
-#include "core/cib/query.h"
 #include "core/cib/unseen_nodes.h"
 #include "core/controller/remote/remote_policy.h"
 #include "core/planner/planner.h"
@@ -75,7 +74,7 @@ std::set<std::string> nodes_without_executor(const Context& node, bool alone) {
   }
   for (const auto& [name, remote] : replica.remotes().all()) {
     if (!may_use(replica, remote, true) &&
-        (replica.remotes().is_unmanaged(name) || cib::is_in_maintenance(node.cib(), remote.host))) {
+        (replica.remotes().is_unmanaged(name) || node.is_in_maintenance(remote.host))) {
       names.insert(name);  // The host of this guest has left in maintenance.
     }
   }
@@ -85,7 +84,7 @@ std::set<std::string> nodes_without_executor(const Context& node, bool alone) {
 std::set<std::string> returning_nodes(const Context& node) {
   std::set<std::string> names;
   for (const auto& [id, member] : node.nodes().lost()) {
-    if (!cib::is_in_maintenance(node.cib(), member.name)) {
+    if (!node.is_in_maintenance(member.name)) {
       names.insert(member.name);
     }
   }

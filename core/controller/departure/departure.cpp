@@ -49,7 +49,7 @@ void Departure::request() {
 void Departure::begin() {
   if (!progress_) {
     progress_ = Progress{};
-    const Duration limit = cib::cluster_duration(node_.cib(), "shutdown-escalation");
+    const Duration limit = node_.settings().cluster().shutdown_escalation;
     node_.arm(Timer::escalation, limit > Duration{0} ? limit : kDefaultEscalation);
     node_.arm(Timer::departure, kRemindInterval);
   }
@@ -327,8 +327,7 @@ void Departure::leave(const std::string& why_early) {
 }
 
 void Departure::react_to_own_fencing() {
-  const bool panics = cib::cluster_option(node_.cib(), "fence-reaction") == "panic" ||
-                      cib::cluster_option(node_.cib(), "fencing-reaction") == "panic";
+  const bool panics = node_.settings().cluster().panics_when_fenced;
   node_.note(
       LogLevel::error, "self_fenced",
       "this node was fenced but is still running. Reboot it. If the fence device should have "

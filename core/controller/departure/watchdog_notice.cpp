@@ -5,7 +5,6 @@
 
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
-#include "core/cib/query.h"
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
 
@@ -23,7 +22,7 @@ void WatchdogNotice::record() {
     return;
   }
   std::optional<std::string> timeout = attributes_.watchdog();
-  if (timeout && (cib::is_in_maintenance(node_.cib(), node_.self().name) || withdraws_until_)) {
+  if (timeout && (node_.is_in_maintenance(node_.self().name) || withdraws_until_)) {
     timeout.reset();
   }
   cib::Change change = fencing::record_watchdog(node_.cib(), node_.self().name, timeout);
@@ -42,8 +41,11 @@ void WatchdogNotice::follow_maintenance() {
   } else if (!is_unrecorded_) {
     is_unrecorded_ = storage_.assess(node_.cib().version()).state == Durability::State::durable;
   }
-  if (checked_ != node_.replica().configurations().digest()) {
-    checked_ = node_.replica().configurations().digest();
+  // A rule can begin or end the maintenance without a change of the configuration.
+  const std::pair now(node_.replica().configurations().digest(),
+                      node_.is_in_maintenance(node_.self().name));
+  if (checked_ != now) {
+    checked_ = now;
     record();
   }
 }

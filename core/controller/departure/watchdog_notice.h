@@ -6,6 +6,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "core/controller/local/attribute_sender.h"
 #include "core/controller/storage/configuration_storage.h"
@@ -32,7 +33,8 @@ class WatchdogNotice {
   Context& node_;
   AttributeSender& attributes_;
   const ConfigurationStorage& storage_;
-  std::string checked_;  ///< the digest of the configuration at follow_maintenance()
+  /// The digest of the configuration and the maintenance mode at follow_maintenance().
+  std::pair<std::string, bool> checked_;
   /// Every later quorum has a configuration without the record of this node's watchdog.
   bool is_unrecorded_ = false;
   /// Set when the node leaves unmanaged resources active: the end of the time in which it tries to

@@ -6,9 +6,8 @@
 #include <utility>
 
 #include "core/base/format.h"
-#include "core/base/number.h"
 #include "core/base/unix_time.h"
-#include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/controller/quorum/votes.h"
 #include "core/fencing/choice.h"
 #include "core/model/operation_codes.h"
@@ -25,13 +24,12 @@ constexpr Duration kFirstPause{4'000};
 constexpr Duration kMaxPause{60'000};
 
 std::size_t attempts_allowed(const cib::Document& cib) {
-  const std::string text = cib::cluster_option(cib, "fencing-max-attempts");
-  const auto value = leading_number<std::size_t>(text).value_or(0);
+  const std::size_t value = cib::Settings(cib).cluster().fencing_max_attempts;
   return value == 0 ? kMaxAttempts : value;
 }
 
 bool ignores_quorum(const cib::Document& cib) {
-  return cib::cluster_option(cib, "no-quorum-policy") == "ignore";
+  return cib::Settings(cib).cluster().ignores_quorum();
 }
 
 /// The last failures of that target in a row.

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/cib/query.h"
 #include "core/cib/unseen_nodes.h"
 
 namespace mainstay::controller {
@@ -45,8 +44,7 @@ Latecomers::Awaited Latecomers::awaited(const Context& node) const {
       }
     }
   }
-  const TimePoint deadtime =
-      first_view_.value_or(now) + cib::cluster_duration(node.cib(), "dc-deadtime");
+  const TimePoint deadtime = first_view_.value_or(now) + node.settings().cluster().dc_deadtime;
   if (now < deadtime) {
     for (const std::string& name : cib::unseen_cluster_nodes(node.cib())) {
       await(name, "the cluster waits for it to start until dc-deadtime has passed", deadtime);

@@ -3,10 +3,9 @@
 
 #include <utility>
 
-#include "core/base/format.h"
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/kept_failures.h"
-#include "core/cib/query.h"
 #include "core/controller/replica/operation_records.h"
 #include "core/model/operation_codes.h"
 
@@ -135,8 +134,8 @@ void ActionHandler::apply(WallTime sent, const OperationResult& message) {
 
 void ActionHandler::record(WallTime sent, const OperationResult& message) {
   const DispatchedAction& action = message.action;
-  const std::string count = formatted("fail-count-{}#{}_{}", action.resource, action.task.name(),
-                                      action.interval.count());
+  const std::string count =
+      cib::fail_count_name(cib::failure_key(action.resource, action.task.name(), action.interval));
   const bool may_count = !is_expected(message);
   const auto failures = may_count ? node_.attributes().value(action.node, count) : std::nullopt;
   const bool shows_failure = parts_.replica.apply(message, sent);

@@ -23,7 +23,7 @@ void RemoteHandler::apply(std::uint32_t from, WallTime sent, const RemoteConnect
   }
   // Its unfencing may have waited for this session. The report of that wait may arrive later.
   if (connection != Connection::ignored &&
-      (!node_.replica().report().blocked.empty() || cib::uses_unfencing(node_.cib()))) {
+      (!node_.replica().report().blocked.empty() || cib::uses_unfencing(node_.settings()))) {
     parts_.fencer.end_pauses();
     parts_.dc.replan();
   }

@@ -69,7 +69,7 @@ std::set<std::string> suspected_joiners(const Replica& replica, const SyncResult
 /// it. Only a new fencing proves that such a node is cut off.
 void learn_of_fencings(Replica& replica, const SyncResult& result, std::set<std::string> suspects) {
   std::set<std::string> fenced = result.fenced;
-  if (!fenced.empty() && cib::uses_unfencing(replica.document())) {
+  if (!fenced.empty() && cib::uses_unfencing(replica.settings())) {
     for (const auto& [id, member] : replica.nodes().members()) {
       if (!result.joiners.contains(id) && fenced.erase(member.name) > 0) {
         suspects.insert(member.name);

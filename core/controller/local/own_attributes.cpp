@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/cib/failures.h"
 #include "core/model/node_activity.h"
 
 namespace mainstay::controller {
@@ -25,7 +26,7 @@ bool OwnAttributes::set(const model::AttributeUpdate& update, TimePoint now) {
 void OwnAttributes::adopt(const std::string& name, const std::optional<std::string>& value,
                           bool is_private) {
   // A cleanup removes these from the CIB only, so a kept value would return with the next join.
-  const bool counts_failures = name.starts_with("fail-count-") || name.starts_with("last-failure-");
+  const bool counts_failures = cib::is_failure_attribute(name);
   if (!value || counts_failures || name == model::kForcedQuorumAttribute) {
     all_.erase(name);
   } else if (all_.contains(name) || all_.size() < kMost) {

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "core/base/format.h"
-#include "core/cib/query.h"
 #include "core/controller/context/timeouts.h"
 #include "core/model/node_activity.h"
 
@@ -39,7 +38,7 @@ bool Authority::is_confirmed() const {
   const NodeIds members = active_members();
   return has_all_changes() && (is_majority(node_.view(), members) ||
                                others_are_down(node_.view(), members, node_.nodes().down()) ||
-                               !cib::is_fencing_enabled(node_.cib()));
+                               !node_.settings().cluster().fencing_enabled);
 }
 
 /// Whether the node is too old to join, and may run resources that the CIB does not show.
@@ -103,6 +102,9 @@ QuorumInfo Authority::expected_quorum_info() {
   }
   if (is_confirmed()) {
     quorum_info.ring = node_.view().ring_seq;
+  }
+  if (node_.supports(Feature::effective_settings)) {
+    quorum_info.utc_offset = node_.now().offset;
   }
   return quorum_info;
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/controller/remote/remote_deadlines.h"
 
-#include "core/cib/query.h"
 #include "core/controller/remote/remote_policy.h"
 
 namespace mainstay::controller {
@@ -17,7 +16,7 @@ void RemoteDeadlines::review(const std::string& name, bool is_dc, bool controls)
     return;
   }
   if (std::get<remote_state::Searching>(remote->state).is_uncertain &&
-      !node_.remotes().can_become_absent(name) && cib::is_fencing_enabled(node_.cib())) {
+      !node_.remotes().can_become_absent(name) && node_.settings().cluster().fencing_enabled) {
     uncertain_.insert(name);
   }
   Search& search = searches_[name];

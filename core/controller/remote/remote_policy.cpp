@@ -7,7 +7,7 @@
 #include "core/base/printable.h"
 #include "core/cib/duration.h"
 #include "core/cib/node_state.h"
-#include "core/cib/query.h"
+#include "core/cib/settings.h"
 #include "core/controller/context/timeouts.h"
 #include "core/controller/quorum/votes.h"
 #include "core/controller/wire/link_protocol.h"
@@ -90,7 +90,7 @@ bool controls_remotes(const Replica& replica, const model::View& view) {
          others_are_down(view,
                          {replica.nodes().seniority().begin(), replica.nodes().seniority().end()},
                          replica.nodes().down()) ||
-         cib::cluster_option(replica.document(), "no-quorum-policy") == "ignore";
+         cib::Settings(replica.document()).cluster().ignores_quorum();
 }
 
 bool may_use(const Replica& replica, const RemoteNode& node, bool controls) {

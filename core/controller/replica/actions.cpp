@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "core/base/unix_time.h"
+#include "core/cib/failures.h"
 #include "core/cib/node_state.h"
-#include "core/cib/query.h"
 #include "core/cib/unfinished.h"
 #include "core/controller/replica/operation_records.h"
 #include "core/model/operation_codes.h"
@@ -130,8 +130,8 @@ void Actions::record_failure(const OperationResult& result, WallTime sent) {
   }
   if (action.on_fail == "ignore") {  // shown, not counted
     cib::set_transient_attribute(cib_.document(), action.node,
-                                 "last-failure-" + action.resource + "#" + action.task.name() +
-                                     "_" + std::to_string(action.interval.count()),
+                                 cib::last_failure_name(cib::failure_key(
+                                     action.resource, action.task.name(), action.interval)),
                                  std::to_string(to_unix_seconds(sent)));
     return;
   }
@@ -141,8 +141,7 @@ void Actions::record_failure(const OperationResult& result, WallTime sent) {
                                  std::to_string(to_unix_seconds(sent)));
   }
   const bool fatal_start =
-      action.task == Task::start &&
-      cib::cluster_option(cib_.document(), "start-failure-is-fatal") != "false";
+      action.task == Task::start && cib_.settings().cluster().start_failure_is_fatal;
   cib::count_failure(cib_.document(), action.node, action.resource, action.task.name(),
                      action.interval, sent, fatal_start || action.task == Task::stop);
 }

@@ -3,12 +3,13 @@
 
 #include <algorithm>
 
+#include "core/cib/failures.h"
 #include "core/cib/history.h"
 
 namespace mainstay::controller {
 
 bool is_cluster_maintained(const std::string& attribute) {
-  return attribute.starts_with("fail-count-") || attribute.starts_with("last-failure-") ||
+  return cib::is_failure_attribute(attribute) ||
          (attribute.starts_with('#') && !attribute.starts_with("#health")) ||
          attribute == "terminate" || attribute == "shutdown";
 }

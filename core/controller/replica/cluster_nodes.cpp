@@ -44,7 +44,7 @@ bool ClusterNodes::is_tracked(std::uint32_t id) const {
 
 bool ClusterNodes::stays_behind(const Member& member) const {
   const bool is_fenced = member.leaving && fenced_.contains(member.name);
-  return !is_fenced && (!member.leaving || cib::is_in_maintenance(cib_.document(), member.name));
+  return !is_fenced && (!member.leaving || cib_.settings().is_in_maintenance(member.name));
 }
 
 // Joining and leaving
@@ -150,12 +150,13 @@ void ClusterNodes::miss(std::uint32_t id) {
 
 void ClusterNodes::set_quorum_info(const QuorumInfo& quorum_info) {
   quorum_info_ = quorum_info;
+  cib_.set_utc_offset(quorum_info.utc_offset);
   configurations_.review(quorum_info.ring);
   cib_.document().set_attribute("have-quorum", quorum_info.quorate ? "1" : "0");
   cib_.document().set_attribute("dc-uuid", std::to_string(quorum_info.dc));
   // A host that was there before this cluster began and whose mainstayd is silent may run anything.
   // It is waited for only where fencing settles that in the end.
-  if (!cib::fences_the_unknown(cib_.document())) {
+  if (!cib::fences_the_unknown(cib_.settings())) {
     return;
   }
   for (const model::Node& host : quorum_info.hosts) {

@@ -77,7 +77,7 @@ void Evidence::clear_history(const DispatchedAction& action) {
 Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
                       const NodeFilter& is_present) {
   std::vector<cib::SavedHistory> saved;
-  if (cib::is_fencing_enabled(cib_.document())) {
+  if (cib_.settings().cluster().fencing_enabled) {
     saved = cib::active_histories(cib_.document(), online);
   }
   std::vector<cib::ActiveResource> active;
@@ -94,7 +94,7 @@ Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::st
   std::erase_if(active, [this](const cib::ActiveResource& each) {
     return cib::is_unprobed(cib_.document(), each.node, each.resource);
   });
-  cib::mark_refreshed(cib_.document(), active);
+  cib::mark_refreshed(cib_.document(), cib_.settings(), active);
   return done;
 }
 

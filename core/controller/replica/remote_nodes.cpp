@@ -74,9 +74,9 @@ RemoteFailures RemoteNodes::failures() const {
 bool RemoteNodes::is_unmanaged(const std::string& name) const {
   const cib::RemoteDefinition* definition = cib::find_definition(definitions_, name);
   const std::string maintenance = parts_.attributes.value(name, "maintenance").value_or("");
-  return (definition != nullptr && !definition->is_managed) ||
-         cib::is_in_maintenance(cib_.document(), name) ||
-         cib::parse_boolean(maintenance).value_or(false);
+  const cib::Settings settings = cib_.settings();
+  return (definition != nullptr && settings.is_unmanaged(*definition)) ||
+         settings.is_in_maintenance(name) || cib::parse_boolean(maintenance).value_or(false);
 }
 
 bool RemoteNodes::tolerates_loss(const std::string& name) const {
@@ -239,7 +239,7 @@ bool RemoteNodes::apply(const RemoteLost& lost) {
     return true;
   }
   connections_.fail(*node);
-  if (node->container.empty() && (node->is_clean() || !cib::is_fencing_enabled(cib_.document()))) {
+  if (node->container.empty() && (node->is_clean() || !cib_.settings().cluster().fencing_enabled)) {
     take_as_down(lost.node, node->was_fenced);
     return true;
   }
@@ -527,7 +527,7 @@ void RemoteNodes::start_connection(const DispatchedAction& action, WallTime sent
   if (node.is<Lost>() || node.is<Down>() || parts_.actions.contains(node.start.key)) {
     return;
   }
-  if (is_unseen && !cib::fences_at_startup(cib_.document())) {
+  if (is_unseen && !cib_.settings().cluster().fences_at_startup()) {
     node.resources = Resources::none;
   }
   if (action.task == Task::migrate_from && !node.owner.empty() && node.owner != action.node) {

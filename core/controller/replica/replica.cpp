@@ -114,7 +114,7 @@ void Replica::judge_lost(const std::vector<model::Node>& hosts) {
 void Replica::apply(const GiveUp& given_up) {
   if (given_up.is_tolerated) {
     const auto found = nodes().lost().find(given_up.node);
-    if (found != nodes().lost().end() && cib::is_in_maintenance(document(), found->second.name)) {
+    if (found != nodes().lost().end() && settings().is_in_maintenance(found->second.name)) {
       parts_->actions.take_as_absent(found->second.name);
     }
     return;
@@ -273,7 +273,7 @@ void Replica::follow_configuration(WallTime sent, bool are_new_remotes_clean,
   // A node that is no longer tolerated is fenced soon. Until then, starts wait for its probes.
   for (const std::string& name : cib::absent_nodes(document())) {
     if (remotes().find(name) != nullptr ? !remotes().tolerates_loss(name)
-                                        : !cib::is_in_maintenance(document(), name)) {
+                                        : !settings().is_in_maintenance(name)) {
       cib::set_absent(parts_->cib.document(), name, false);
     }
   }
@@ -497,7 +497,7 @@ void Replica::learn_of_fencings(const std::set<std::string>& fenced,
                                 const std::set<std::string>& suspects) {
   parts_->nodes.learn_of_fencings(fenced);
   for (const std::string& name : suspects) {
-    if (!nodes().fenced().contains(name) && cib::uses_unfencing(document())) {
+    if (!nodes().fenced().contains(name) && cib::uses_unfencing(settings())) {
       cib::set_transient_attribute(parts_->cib.document(), name, "terminate", "true");
     }
   }

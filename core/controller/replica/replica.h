@@ -35,6 +35,9 @@ class Replica {
   /// The cluster's protocol level. It never falls.
   int level() const { return parts_->cib.level(); }
   bool supports(Feature feature) const { return parts_->cib.supports(feature); }
+  /// See ReplicatedCib::settings().
+  cib::Settings settings() const { return parts_->cib.settings(); }
+  cib::Settings settings_at(LocalTime now) const { return parts_->cib.settings_at(now); }
   /// Grows with everything that a plan may depend on.
   std::uint64_t position() const { return parts_->cib.position(); }
   const Configurations& configurations() const { return parts_->configurations; }
@@ -82,6 +85,21 @@ class Replica {
 
   /// For the winners of a new cluster, whose equal configurations may have different lineages.
   void set_lineage(cib::Lineage lineage) { parts_->configurations.set_lineage(std::move(lineage)); }
+
+  /// Calls `apply_message()` at the time of that message. The replica keeps the time only if its
+  /// position changes, so a heartbeat leaves its digest alone. A later view uses the kept time.
+  template <class Apply>
+  void at_time_of(WallTime sent, const Apply& apply_message) {
+    const std::uint64_t position_before = position();
+    const WallTime time_before = parts_->cib.time();
+    parts_->cib.set_time(sent);
+    apply_message();
+    if (position() == position_before) {
+      parts_->cib.set_time(time_before);
+    }
+  }
+  /// The time for those who read document() and decide only for this node. It is not replicated.
+  void set_local_time(LocalTime now) { parts_->cib.document().set_time(now); }
 
   /// `author`, here and below: the session of the sender.
   Status apply(const EditCib& edit, WallTime sent, const std::string& author = {});

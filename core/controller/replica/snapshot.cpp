@@ -119,6 +119,8 @@ static void fields(Codec& codec, RemoteNode& node) {
 void ReplicatedCib::code(Codec& codec) {
   codec("position", position_);
   codec("level", level_);
+  codec.optional("time", time_);
+  codec.optional("utc_offset", utc_offset_);
 }
 
 void fields(Codec& codec, Configurations::Past& past) {

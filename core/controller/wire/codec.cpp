@@ -44,6 +44,7 @@ void fields(Codec& codec, QuorumInfo& quorum_info) {
   codec("hosts", quorum_info.hosts);
   codec("configured", quorum_info.configured);
   codec.optional("ring", quorum_info.ring);
+  codec.optional("utc_offset", quorum_info.utc_offset);
 }
 
 void fields(Codec& codec, PlanReport& report) {

@@ -12,7 +12,8 @@ inline constexpr int kOldestLevel = 5;  ///< 0.5.0
 inline constexpr int kLevel = 6;
 
 enum class Feature : std::uint8_t {
-  rising_level,  ///< a cluster keeps its level, and does not admit a node that lacks it
+  rising_level,        ///< a cluster keeps its level, and does not admit a node that lacks it
+  effective_settings,  ///< replicas read settings as the scheduler does, in the time zone of the DC
 };
 
 constexpr bool supports(int level, Feature /*feature*/) {

@@ -256,6 +256,7 @@ struct QuorumInfo {
   std::vector<model::Node> configured;
   /// The ring's number, if this partition is confirmed (InCluster).
   std::optional<std::uint64_t> ring = {};
+  Duration utc_offset{0};  ///< Feature::effective_settings: of the zone of rules
   bool operator==(const QuorumInfo&) const = default;
 };
 

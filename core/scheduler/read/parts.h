@@ -31,7 +31,7 @@ struct Reading {
       upgraded;  ///< where the configuration is if that in `cib` is of an older schema
   pugi::xml_node configuration;
   Clock clock;
-  cib::References ids;
+  cib::ReferenceIndex ids;
   cib::Defaults resource_defaults;
   cib::Defaults operation_defaults;
   std::shared_ptr<const model::OperationDefaults> shared_operation_defaults;  ///< once needed

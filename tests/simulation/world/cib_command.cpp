@@ -73,6 +73,19 @@ Result<cib_edit::CibChange> build_raw_change(const Args& args) {
   } else if (args[1] == "set") {
     edit.kind = Kind::set_attributes;
     edit.attributes = {*split_option(args.at(3))};
+  } else if (args[1] == "add-properties") {
+    const auto [name, value] = *split_option(args.at(4));
+    const std::string rule =
+        args.size() < 6
+            ? ""
+            : formatted(
+                  "<rule id='{0}-rule'><date_expression id='{0}-date' operation='date_spec'>"
+                  "<date_spec id='{0}-spec' hours='{1}'/></date_expression></rule>",
+                  args[3], args[5]);
+    edit.xml = formatted(
+        "<cluster_property_set id='{0}'>{1}<nvpair id='{0}-pair' name='{2}' "
+        "value='{3}'/></cluster_property_set>",
+        args[3], rule, name, value);
   } else if (args[1] == "fill") {
     edit.xml = "<meta_attributes id='filler'>";
     for (int number = 0; number < std::stoi(args.at(3)); ++number) {

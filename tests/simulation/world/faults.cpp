@@ -225,6 +225,10 @@ void skew_clock(World& /*world*/, Node& node, const Step& step) {
   node.clock_skew = std::chrono::seconds(std::stoi(subject_of(step)));
 }
 
+void set_time_zone(World& /*world*/, Node& node, const Step& step) {
+  node.time_zone = std::chrono::hours(std::stoi(subject_of(step)));
+}
+
 const std::map<std::string, FaultKind>& fault_kinds() {
   static const std::map<std::string, FaultKind> kinds = {
       {"power-loss", {lose_power, Reach::node}},
@@ -259,6 +263,7 @@ const std::map<std::string, FaultKind>& fault_kinds() {
       {"device-error", {mark_all<Fault::device_error>, Reach::resource}},
       {"device-hang", {mark_all<Fault::device_hang>, Reach::resource}},
       {"clock-skew", {skew_clock, Reach::nothing}},
+      {"time-zone", {set_time_zone, Reach::nothing}},
       {"quorum-device-loss", {lose_quorum_device, Reach::cluster}},
       {"store-corruption", {corrupt_store, Reach::nothing}},
       {"store-loss", {erase_store, Reach::nothing}},

@@ -130,7 +130,9 @@ bool Node::is_alone() const {
 
 Now Node::clock() const {
   const TimePoint now = world_.loop.now();
-  return {.steady = now, .wall = WallTime{kEpoch + now.time_since_epoch() + clock_skew}};
+  return {.steady = now,
+          .wall = WallTime{kEpoch + now.time_since_epoch() + clock_skew},
+          .offset = time_zone};
 }
 
 /// The machine has two power supplies, one on each PDU. Every other power device cuts both.

@@ -147,6 +147,7 @@ class Node {
   bool has_promotion_score = false;  ///< An agent has set it since the node last left the cluster.
   TimePoint disturbed_until;
   Duration clock_skew{0};
+  std::chrono::hours time_zone{0};
   int level;  ///< The protocol level of the installed release.
 
  private:

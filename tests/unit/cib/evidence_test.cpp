@@ -50,7 +50,7 @@ std::string mark_in(test::Cib cib) {
   cib.nodes = test::nodes(1);
   cib.status = {test::node_state(1)};
   Document document = cib.document();
-  mark_refreshed(document, {{.node = "node1", .resource = "A"}});
+  mark_refreshed(document, Settings(document), {{.node = "node1", .resource = "A"}});
   return document.root().select_node("//lrm_resource").node().attribute(kUnprobed).value();
 }
 

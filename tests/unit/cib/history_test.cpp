@@ -353,7 +353,7 @@ TEST(History, AtRestTellsOfTheClusterAndItsNodesWithoutWaking) {
     for (const Document& each : {*document, Document(*document)}) {
       EXPECT_EQ(each.version(), version);
       EXPECT_EQ(each.attribute("have-quorum"), "1");
-      EXPECT_EQ(cluster_option(each, "batch-limit"), "7");
+      EXPECT_EQ(Settings(each).cluster().batch_limit, 7U);
       EXPECT_EQ(name_of_node(each, 1), "node1");
       EXPECT_EQ(transient_attribute(each, "node1", "pingd"), value);
       EXPECT_EQ(transient_attribute(each, "node1", "other"), std::nullopt);

@@ -61,6 +61,29 @@ attributes that mainstay recognizes. For the parameters of an agent, run
 - An **alias** is another name for the same option, such as `stonith-enabled` for
   `fencing-enabled`. If both names are set, the alias is ignored.
 
+## Effective values
+
+If an option is set in several places, the first value in this order is effective:
+
+1. For a node: the transient attribute, and then the permanent one.
+2. For a resource: its own and its template's sets, those of its group or clone, and then the defaults.
+3. Among the sets of one owner: `cib-bootstrap-options`, then the highest score, and then the last
+   set. A set counts only while its rule holds. Rules use the time zone of the DC, and commands use
+   that of their host.
+
+A command that sets a value writes it to the owner's first set without a rule. It also updates the
+alias, and the owner's other such sets that have the option. If a rule, an `id-ref`, a transient
+attribute, a parent or a default still overrides the value, the command fails, changes nothing and
+names that setting.
+
+- If only some members of a group, or only some nodes, override the value, the command prints a
+  warning instead. `target-role=Stopped`, `is-managed=false` and `maintenance=true` must reach every
+  member.
+- A set of defaults with a rule or a score, and a set that a YAML file itself overrides, may have no
+  effect.
+- `crm_attribute`, `crm_resource` and `cibadmin` change one set or lifetime, as in Pacemaker. Without
+  `mainstay-pacemaker-compat`, they are in `/usr/libexec/mainstay/crm`.
+
 <!-- Generated from core/cib/options.cpp by tests/unit/cib/options_test.cpp. Do not edit. -->
 )";
 
