@@ -230,7 +230,7 @@ class OverrideSearch {
     return parts;
   }
 
-  /// The setting that wins, and the remedy as a sentence.
+  /// The setting that wins, and the command that changes it.
   std::pair<std::string, std::string> cause_of(const Assignment& wanted,
                                                const Deviation& found) const {
     const pugi::xml_node set = set_named(found.set_id);
@@ -238,12 +238,11 @@ class OverrideSearch {
     const std::string pair = shown_pair(found.name, found.value);
     if (!set && wanted.element == "node" &&
         cib::transient_attribute(cib_, wanted.owner, found.name)) {
-      return {
-          "the transient attribute " + pair,
-          formatted("Remove it with: crm_attribute --node {} --name {} --lifetime reboot --delete",
-                    wanted.owner, found.name)};
+      return {"the transient attribute " + pair,
+              formatted("crm_attribute --node {} --name {} --lifetime reboot --delete",
+                        wanted.owner, found.name)};
     }
-    const std::string edit = "Change that value first, for example with 'mainstay cluster edit'";
+    const std::string edit = "mainstay cluster edit";
     if (!set) {
       return {pair, edit};
     }
@@ -258,23 +257,24 @@ class OverrideSearch {
                              id_of(holder) != wanted.owner && resources_.contains(wanted.owner) &&
                              outermost(holder) == outermost(resources_.at(wanted.owner));
     return {place, is_relative
-                       ? formatted("Remove it with: mainstay resource meta {} {}=", id_of(holder),
-                                   found.name)
+                       ? formatted("mainstay resource meta {} {}=", id_of(holder), found.name)
                        : edit};
   }
 
   Override described(const Assignment& wanted, const Deviation& found, bool is_partial) const {
-    const auto [cause, remedy] = cause_of(wanted, found);
+    const auto [cause, command] = cause_of(wanted, found);
     const std::string owner = owner_text(wanted.element, wanted.owner);
     const std::string pair = shown_pair(wanted.name, wanted.value);
     std::string text;
     if (is_partial) {
-      text = formatted("{} overrides {} of {}{}. {}", cause, pair, owner, found.scope, remedy);
+      text = formatted("{} overrides {} of {}{}. Change that value with: {}", cause, pair, owner,
+                       found.scope, command);
     } else if (wanted.value.empty()) {
-      text = formatted("cannot unset {} for {}: {} would still set it. {}", pair, owner, cause,
-                       remedy);
+      text = formatted("cannot unset {} for {}: {} would still set it. Change that value with: {}",
+                       pair, owner, cause, remedy);
     } else {
-      text = formatted("cannot set {} for {}: {} overrides it. {}", pair, owner, cause, remedy);
+      text = formatted("cannot set {} for {}: {} overrides it. Change that value with: {}", pair,
+                       owner, cause, command);
     }
     return {.set_id = set_named(found.set_id) ? found.set_id : "",
             .name = found.name,

@@ -36,7 +36,8 @@ TOPICS = (
     ("Tags, ACLs and alerts", r"tags|acls|^cib/access|alerts|labels"),
     ("Resources and agents",
      r"resource|agent|clones|groups|bundles|bans|operations|create_|secrets|moves|/history|^procedures/|instance_limits"),
-    ("The CIB, properties and backups", r"^cib/|/file_|/cib(_\w+)?\.|checkpoint|config|archive|replacement|settings|propert|^scheduler/"),
+    ("The CIB, properties and backups", r"^cib/|/file_|/cib(_\w+)?\.|checkpoint|config|archive|replacement|settings|overrides|propert"
+                                        r"|^scheduler/"),
     ("mainstayd", r"^(controller|daemon|node|os|ipc|cib_store)/"),
     ("Command line", r""),
 )
@@ -44,7 +45,8 @@ TOPICS = (
 ERROR_CALLS = {"fail": (1, ""), "fail_errno": (0, f": {VARIABLE}"), "within": (0, f": {VARIABLE}"), "usage_error": (0, ""),
                "print_error": (0, "")}
 # Texts that reach one of those functions through a variable: sources, with the functions in them. No function means the whole file.
-INDIRECT_ERRORS = {"cib/parse.cpp": (), "cib/check_text.cpp": (), "controller/clients/clients.cpp": ("answer_stored", "lost")}
+INDIRECT_ERRORS = {"cib/parse.cpp": (), "cib/check_text.cpp": (), "controller/clients/clients.cpp": ("answer_stored", "lost"),
+                   "cib_edit/overrides.cpp": ("described",)}
 # No command prints these errors: they only end a loop, or go into a log field.
 NOT_ERRORS = {"interrupted", "the change was not applied", "the resource was not deleted", "chown: …", "inotify: …", "WDIOC_KEEPALIVE: …",
               "… timed out", "this node has no secret for remote nodes"}

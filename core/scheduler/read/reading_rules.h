@@ -14,10 +14,13 @@ namespace pugi {
 class xml_node;
 }
 
+namespace mainstay::cib {
+struct RuleContext;
+}
+
 namespace mainstay::scheduler {
 
 struct Reading;
-struct RuleContext;
 
 namespace rules {
 
@@ -37,7 +40,7 @@ std::vector<std::pair<int, int>> colocated_pairs(const std::vector<int>& depende
                                                  const std::vector<int>& primaries);
 /// The score of a location rule that holds on this node. None if it has no score.
 std::optional<int> rule_score(const model::NodeState& node, pugi::xml_node rule,
-                              const RuleContext& context);
+                              const cib::RuleContext& context);
 
 }  // namespace rules
 
