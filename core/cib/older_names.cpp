@@ -16,7 +16,7 @@ namespace mainstay::cib {
 namespace {
 
 /// The element whose meta attributes now have it.
-enum class Place {
+enum class NewOwner {
   here,       ///< where it stands
   resource,   ///< the resource's, or the defaults of all
   operation,  ///< the operation's, or the defaults of all
@@ -27,7 +27,7 @@ struct Rewrite {
   std::string_view value;  ///< this one only; with a colon at its end, what begins so; empty: all
   std::string_view new_name;   ///< empty: it is dropped
   std::string_view new_value;  ///< empty: the old one, without what it had to begin with
-  Place place = Place::here;
+  NewOwner place = NewOwner::here;
 };
 
 constexpr std::array kClusterOptions = {
@@ -38,11 +38,11 @@ constexpr std::array kClusterOptions = {
     Rewrite{"stop-orphan-actions", "", "stop-orphan-actions", ""},
     Rewrite{"stop-orphan-resources", "", "stop-orphan-resources", ""},
     Rewrite{"symmetric-cluster", "", "symmetric-cluster", ""},
-    Rewrite{"default-action-timeout", "", "timeout", "", Place::operation},
-    Rewrite{"default-resource-stickiness", "", "resource-stickiness", "", Place::resource},
-    Rewrite{"is-managed-default", "", "is-managed", "", Place::resource},
+    Rewrite{"default-action-timeout", "", "timeout", "", NewOwner::operation},
+    Rewrite{"default-resource-stickiness", "", "resource-stickiness", "", NewOwner::resource},
+    Rewrite{"is-managed-default", "", "is-managed", "", NewOwner::resource},
     Rewrite{"default-resource-failure-stickiness", "-INFINITY", "migration-threshold", "1",
-            Place::resource},
+            NewOwner::resource},
 };
 
 constexpr std::array kResourceParameters = {
@@ -65,18 +65,18 @@ constexpr std::array kResourceOptions = {
 };
 
 constexpr std::array kOperationOptions = {
-    Rewrite{"requires", "", "requires", "", Place::resource},
+    Rewrite{"requires", "", "requires", "", NewOwner::resource},
 };
 
 constexpr std::array kOperationParameters = {
-    Rewrite{"requires", "", "requires", "", Place::resource},
-    Rewrite{"interval-origin", "", "interval-origin", "", Place::operation},
-    Rewrite{"start-delay", "", "start-delay", "", Place::operation},
-    Rewrite{"enabled", "", "enabled", "", Place::operation},
-    Rewrite{"on-fail", "", "on-fail", "", Place::operation},
-    Rewrite{"record-pending", "", "record-pending", "", Place::operation},
-    Rewrite{"role", "", "role", "", Place::operation},
-    Rewrite{"timeout", "", "timeout", "", Place::operation},
+    Rewrite{"requires", "", "requires", "", NewOwner::resource},
+    Rewrite{"interval-origin", "", "interval-origin", "", NewOwner::operation},
+    Rewrite{"start-delay", "", "start-delay", "", NewOwner::operation},
+    Rewrite{"enabled", "", "enabled", "", NewOwner::operation},
+    Rewrite{"on-fail", "", "on-fail", "", NewOwner::operation},
+    Rewrite{"record-pending", "", "record-pending", "", NewOwner::operation},
+    Rewrite{"role", "", "role", "", NewOwner::operation},
+    Rewrite{"timeout", "", "timeout", "", NewOwner::operation},
 };
 
 /// The new owners of a moved setting. It is dropped if the owner is empty.
@@ -121,8 +121,8 @@ void apply_rewrite(const Rewrite& rewrite, pugi::xml_node pair, const Owners& ow
   }
   pair.attribute("name") = std::string(rewrite.new_name).c_str();
   pair.attribute("value") = value.c_str();
-  if (rewrite.place != Place::here) {
-    move_to(rewrite.place == Place::resource ? owners.resource : owners.operation, pair);
+  if (rewrite.place != NewOwner::here) {
+    move_to(rewrite.place == NewOwner::resource ? owners.resource : owners.operation, pair);
   }
 }
 

@@ -21,7 +21,7 @@ struct Expectation {
 };
 
 /// A value that must be the effective one after a change. See assignments.h.
-struct Assignment {
+struct AssignedValue {
   std::string element;  ///< the tag of the owner of the sets
   std::string owner;    ///< its ID, or the name of a node; empty for a section
   std::string set_tag;
@@ -35,7 +35,7 @@ struct CibChange {
   Strings warnings;                        ///< "Warning: …" without the prefix
   Strings messages;                        ///< printed unchanged after the change is applied
   std::vector<Expectation> expected = {};  ///< for who waits
-  std::vector<Assignment> assigned = {};
+  std::vector<AssignedValue> assigned = {};
 };
 
 }  // namespace mainstay::cib_edit

@@ -55,7 +55,7 @@ bool have_same_effect(const cib::Option* option, const std::string& one, const s
 }
 
 /// After such a value, an administrator relies on the cluster to stop or to spare every member.
-bool is_protective(const Assignment& wanted) {
+bool is_protective(const AssignedValue& wanted) {
   return (wanted.name == "target-role" &&
           model::parse_role(wanted.value) == model::Role::stopped) ||
          (wanted.name == "is-managed" && !cib::is_true(wanted.value)) ||
@@ -91,7 +91,7 @@ class OverrideSearch {
         origins_(settings_.origins()),
         sets_(cib.root().child("configuration")) {}
 
-  std::optional<Override> find(const Assignment& wanted) {
+  std::optional<Override> find(const AssignedValue& wanted) {
     const pugi::xml_node owner = owner_of(wanted);
     // A remote node needs no entry. ACLs can hide other owners.
     if ((!owner && wanted.element != "node") || wanted.value == "#default") {
@@ -135,7 +135,7 @@ class OverrideSearch {
     }
   }
 
-  pugi::xml_node owner_of(const Assignment& wanted) {
+  pugi::xml_node owner_of(const AssignedValue& wanted) {
     if (wanted.owner.empty()) {
       return section(cib_, wanted.element.c_str());
     }
@@ -150,14 +150,15 @@ class OverrideSearch {
   }
 
   /// The cluster sets the attribute for a node without its daemon, until that returns or is fenced.
-  bool is_maintenance_of_lost_daemon(const Assignment& wanted, const pugi::xml_node& node) const {
+  bool is_maintenance_of_lost_daemon(const AssignedValue& wanted,
+                                     const pugi::xml_node& node) const {
     return wanted.name == "maintenance" && cluster_ != nullptr && node &&
            node.attribute("type").value() != std::string_view("remote") &&
            !std::ranges::contains(cluster_->view.members, wanted.owner, &model::Member::name);
   }
 
   /// After a removal, a resource may inherit a value.
-  model::Values read(const cib::Settings& from, const Assignment& wanted,
+  model::Values read(const cib::Settings& from, const AssignedValue& wanted,
                      const pugi::xml_node& owner, const model::Values* node) const {
     if (wanted.element == "crm_config") {
       return from.properties();
@@ -172,7 +173,7 @@ class OverrideSearch {
     return from.values_of(owner, wanted.set_tag.c_str(), node);
   }
 
-  std::optional<Deviation> deviation(const Assignment& wanted, const pugi::xml_node& owner,
+  std::optional<Deviation> deviation(const AssignedValue& wanted, const pugi::xml_node& owner,
                                      const model::Values* node) const {
     const cib::Option* const option = option_in(wanted.element, wanted.set_tag, wanted.name);
     const model::Values values = read(settings_, wanted, owner, node);
@@ -190,7 +191,7 @@ class OverrideSearch {
     return Deviation{name, value, set_id};
   }
 
-  static std::string deciding_name(const Assignment& wanted, const cib::Option* option,
+  static std::string deciding_name(const AssignedValue& wanted, const cib::Option* option,
                                    const model::Values& values) {
     if (option != nullptr && !option->older.empty()) {
       return std::string(values.contains(option->name) ? option->name : option->older);
@@ -200,7 +201,7 @@ class OverrideSearch {
     return !other.empty() && cib::value_in(values, other) == "panic" ? other : wanted.name;
   }
 
-  std::vector<std::optional<Deviation>> on_nodes(const Assignment& wanted,
+  std::vector<std::optional<Deviation>> on_nodes(const AssignedValue& wanted,
                                                  const pugi::xml_node& resource) const {
     std::vector<std::optional<Deviation>> parts;
     const auto may_have_rule = [](const pugi::xml_node& set) {
@@ -219,7 +220,7 @@ class OverrideSearch {
   }
 
   /// A group or clone reads some options itself, so those do not concern its members.
-  std::vector<std::optional<Deviation>> in_members(const Assignment& wanted,
+  std::vector<std::optional<Deviation>> in_members(const AssignedValue& wanted,
                                                    const pugi::xml_node& resource) const {
     std::vector<std::optional<Deviation>> parts;
     if (!is_only_for_clones(wanted.name) && !cib::is_one_of(wanted.name, {"ordered", "priority"})) {
@@ -231,7 +232,7 @@ class OverrideSearch {
   }
 
   /// The setting that wins, and the command that changes it.
-  std::pair<std::string, std::string> cause_of(const Assignment& wanted,
+  std::pair<std::string, std::string> cause_of(const AssignedValue& wanted,
                                                const Deviation& found) const {
     const pugi::xml_node set = set_named(found.set_id);
     const pugi::xml_node holder = set.parent();
@@ -261,7 +262,7 @@ class OverrideSearch {
                        : edit};
   }
 
-  Override described(const Assignment& wanted, const Deviation& found, bool is_partial) const {
+  Override described(const AssignedValue& wanted, const Deviation& found, bool is_partial) const {
     const auto [cause, command] = cause_of(wanted, found);
     const std::string owner = owner_text(wanted.element, wanted.owner);
     const std::string pair = shown_pair(wanted.name, wanted.value);
@@ -301,7 +302,7 @@ std::string other_name(std::string_view element, std::string_view set_tag, std::
 }
 
 std::vector<Override> find_overrides(const cib::Document& after,
-                                     const std::vector<Assignment>& assigned,
+                                     const std::vector<AssignedValue>& assigned,
                                      const ipc::ClusterStatus* cluster) {
   OverrideSearch search(after, cluster);
   std::vector<Override> found;
@@ -315,7 +316,7 @@ std::vector<Override> find_overrides(const cib::Document& after,
 }
 
 Result<Strings> check_assignments(const Snapshot& at, const cib::Document& after,
-                                  const std::vector<Assignment>& assigned) {
+                                  const std::vector<AssignedValue>& assigned) {
   Strings errors;
   Strings warnings;
   for (const Override& each :

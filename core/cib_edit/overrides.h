@@ -23,13 +23,13 @@ struct Override {
 
 /// `after`: the CIB with the change. `cluster` is null for a file.
 std::vector<Override> find_overrides(const cib::Document& after,
-                                     const std::vector<Assignment>& assigned,
+                                     const std::vector<AssignedValue>& assigned,
                                      const ipc::ClusterStatus* cluster);
 
 /// `after`: the CIB of `at` with the change. Returns the partial overrides as warnings. Errors:
 /// invalid_input for any other override.
 Result<Strings> check_assignments(const Snapshot& at, const cib::Document& after,
-                                  const std::vector<Assignment>& assigned);
+                                  const std::vector<AssignedValue>& assigned);
 
 /// The second name of an option in the sets of that element: stonith-enabled for fencing-enabled,
 /// and the reverse. Empty if there is none.

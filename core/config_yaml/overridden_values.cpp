@@ -13,7 +13,7 @@ namespace {
 
 /// The values of a file, and the values in the CIB that it keeps.
 struct FileValues {
-  std::vector<cib_edit::Assignment> assigned;
+  std::vector<cib_edit::AssignedValue> assigned;
   std::vector<const Element*> pairs;                   ///< of each assignment
   std::set<std::pair<std::string, std::string>> kept;  ///< by set ID and name
 
