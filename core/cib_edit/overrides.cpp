@@ -272,7 +272,7 @@ class OverrideSearch {
                        found.scope, command);
     } else if (wanted.value.empty()) {
       text = formatted("cannot unset {} for {}: {} would still set it. Change that value with: {}",
-                       pair, owner, cause, remedy);
+                       pair, owner, cause, command);
     } else {
       text = formatted("cannot set {} for {}: {} overrides it. Change that value with: {}", pair,
                        owner, cause, command);

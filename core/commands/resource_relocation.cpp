@@ -268,7 +268,7 @@ Result<Pause> pause_for(const Snapshot& snapshot, const Strings& args) {
   const bool is_single = cib::is_one_of(outer.name(), {"primitive", "group"});
   const pugi::xml_node paused = is_single ? named : outer;
   Pause pause{cib_edit::id_of(paused), args.size() == 2 ? args[1] : "",
-              cib_edit::pause_state_of(cib, paused)};
+              cib_edit::pause_state_of(snapshot.cib, paused)};
   const auto active = forecast::active_nodes(snapshot.cib, snapshot.now, pause.id);
   if (!active) {
     return active.error();

@@ -657,7 +657,7 @@ void DesignatedController::dispatch(Transition::Only only) {
   }
   // The nodes report their load in private attributes, which do not change the stamp.
   if (const InFlightStamp stamp = node_.replica().in_flight_stamp();
-      !own.budget || own.budget->first != stamp || is_throttled(node_.cib())) {
+      !own.budget || own.budget->first != stamp || node_.settings().cluster().load_threshold > 0) {
     own.budget.emplace(stamp, budget_of(node_, own.quick_actions));
   }
   ActionBudget budget = own.budget->second;
