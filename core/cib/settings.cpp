@@ -10,6 +10,7 @@
 #include "core/cib/clock.h"
 #include "core/cib/history.h"
 #include "core/cib/older_names.h"
+#include "core/cib/options.h"
 #include "core/cib/previous_settings.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/status.h"
@@ -196,7 +197,13 @@ const model::ClusterSettings& Settings::cluster() const {
 }
 
 model::Values Settings::properties() const {
-  return outline().properties();
+  model::Values values = outline().properties();
+  for (const Option& option : options_of(OptionOwner::cluster)) {
+    if (!option.older.empty() && values.contains(option.name) && values.contains(option.older)) {
+      values.find(option.older)->second = values.at(option.name);
+    }
+  }
+  return values;
 }
 
 model::Values Settings::permanent_attributes(const std::string& node) const {

@@ -178,6 +178,9 @@ class OverrideSearch {
     const cib::Option* const option = option_in(wanted.element, wanted.set_tag, wanted.name);
     const model::Values values = read(settings_, wanted, owner, node);
     const std::string name = deciding_name(wanted, option, values);
+    if (option == nullptr && !values.contains(name)) {
+      return std::nullopt;  // It is removed, or an old schema has moved it to the defaults.
+    }
     const std::string fallback(option == nullptr ? "" : option->fallback);
     const std::string value = values.contains(name) ? values.at(name) : fallback;
     if (have_same_effect(option, wanted.value.empty() ? fallback : wanted.value, value)) {

@@ -61,17 +61,16 @@ std::string property_text(const cib::Document& cib, const Strings& names, Defaul
     shown.insert(configured.begin(), configured.end());
   }
   for (const cib::Option& option : cib::options_of(cib::OptionOwner::cluster)) {
+    const std::string name(option.name);
     const std::string older(option.older.empty() ? option.name : option.older);
-    // The present name overrides the older one.
-    if (const auto present = shown.find(std::string(option.name)); present != shown.end()) {
-      if (shown.contains(older) || std::ranges::contains(names, older)) {
-        shown[older] = present->second;
-      }
-    } else if (defaults != DefaultValues::no) {
+    if (defaults != DefaultValues::no && !shown.contains(name)) {
       shown.emplace(older, option.fallback);
     }
-    if (shown.contains(older) && std::ranges::contains(names, option.name)) {
-      shown.emplace(option.name, shown.at(older));
+    // A property is found under either name.
+    for (const auto& [asked, other] : {std::pair(name, older), std::pair(older, name)}) {
+      if (std::ranges::contains(names, asked) && shown.contains(other)) {
+        shown.emplace(asked, shown.at(other));
+      }
     }
   }
   std::string text = "Cluster Properties:\n";
