@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay apply`, `config export` and `config schema`: the configuration as a YAML file.
+#include <algorithm>
 #include <cstdio>
 
 #include "core/base/format.h"
@@ -138,6 +139,7 @@ int apply_config_file(const Invocation& invocation) {
     provide_cluster_secret(invocation);
   }
   if (!plan->has_edits()) {
+    std::ranges::for_each(plan->proposal.change.warnings, print_warning);
     record_once(invocation);
   } else if (const int code = confirm_and_apply(invocation, *planner, *read, *plan);
              code != kDone) {

@@ -54,12 +54,10 @@ void check_overrides(const Element& target, const cib::Document& result,
     const Element& pair = *values.pairs[each.assignment];
     const bool is_transient =
         each.set_id.empty() && values.assigned[each.assignment].element == "node";
-    if (is_transient || values.kept.contains({each.set_id, each.name})) {
-      each.is_partial ? problems.warning(pair.line, each.text)
-                      : problems.error(pair.line, each.text);
-    } else if (pair.is_changed && pair.before != nullptr && !each.is_partial) {
-      problems.overridable(pair.line, each.text);  // The edit of this line would do nothing.
-    } else if (pair.is_changed && each.name != pair.get("name")) {
+    const bool is_by_state = is_transient || values.kept.contains({each.set_id, each.name});
+    if (pair.is_changed && !each.is_partial && (is_by_state || pair.before != nullptr)) {
+      problems.overridable(pair.line, each.text);
+    } else if (is_by_state || (pair.is_changed && each.name != pair.get("name"))) {
       problems.warning(pair.line, each.text);
     }
   }

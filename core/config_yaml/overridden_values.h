@@ -9,9 +9,9 @@
 
 namespace mainstay::config_yaml {
 
-/// `target` is the result of merge(), and `result` its CIB. It is an error if state that the file
-/// does not mention overrides a value. A file may override its own values, so that any export can
-/// be applied. `cluster`: as for cib_edit::find_overrides().
+/// `target` is the result of merge(), and `result` its CIB. An edit without an effect is an error
+/// that --force overrides. An export must stay valid, so a value that the CIB already has only gets
+/// a warning, and a new element may override its own values. `cluster`: see find_overrides().
 void check_overrides(const Element& target, const cib::Document& result,
                      const ipc::ClusterStatus* cluster, Problems& problems);
 

@@ -79,8 +79,9 @@ names that setting.
 - If only some members of a group, or only some nodes, override the value, the command prints a
   warning instead. `target-role=Stopped`, `is-managed=false` and `maintenance=true` must reach every
   member.
-- A set of defaults with a rule or a score, and a set that a YAML file itself overrides, may have no
-  effect.
+- A set of defaults with a rule or a score is accepted even if another set overrides it.
+- `apply` fails only for a value that it would change, and not with `--force`, so that an export can
+  always be restored.
 - `crm_attribute`, `crm_resource` and `cibadmin` change one set or lifetime, as in Pacemaker. Without
   `mainstay-pacemaker-compat`, they are in `/usr/libexec/mainstay/crm`.
 

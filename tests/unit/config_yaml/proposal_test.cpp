@@ -59,11 +59,14 @@ class Proposals : public testing::Test {
 };
 
 TEST_F(Proposals, FailIfStateOutsideTheFileOverridesAValue) {
+  cib::set_transient_attribute(cib, "node1", "rack", "1");
+  EXPECT_THAT(apply("nodes: {node1: {attributes: {rack: 2}}}"),
+              HasSubstr("f:1: cannot set rack=2 for node 'node1': the transient attribute rack=1"));
+  EXPECT_EQ(at("//*[@id='rack']/@value"), "1");
   cib::set_transient_attribute(cib, "node1", "standby", "off");
-  EXPECT_THAT(
-      apply("nodes: {node1: {attributes: {standby: 'on'}}}"),
-      HasSubstr(
-          "f:1: cannot set standby=on for node 'node1': the transient attribute standby=off"));
+  EXPECT_THAT(apply("nodes: {node1: {attributes: {standby: 'on'}}}"),
+              testing::AllOf(HasSubstr("matches the file"),
+                             HasSubstr("the transient attribute standby=off")));
   const std::string member =
       "resources: {G: {group: {A: {agent: 'lsb:a'}}, meta: {is-managed: true}}}";
   EXPECT_THAT(apply(member),
