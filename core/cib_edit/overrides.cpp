@@ -327,7 +327,7 @@ Result<Strings> check_assignments(const Snapshot& at, const cib::Document& after
     (each.is_partial ? warnings : errors).push_back(each.text);
   }
   if (!errors.empty()) {
-    return fail(Errc::invalid_input, join(errors, "\nError: "));
+    return fail(Errc::conflict, join(errors, "\nError: "));
   }
   return warnings;
 }

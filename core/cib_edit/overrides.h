@@ -27,7 +27,7 @@ std::vector<Override> find_overrides(const cib::Document& after,
                                      const ipc::ClusterStatus* cluster);
 
 /// `after`: the CIB of `at` with the change. Returns the partial overrides as warnings. Errors:
-/// invalid_input for any other override.
+/// conflict for any other override.
 Result<Strings> check_assignments(const Snapshot& at, const cib::Document& after,
                                   const std::vector<AssignedValue>& assigned);
 

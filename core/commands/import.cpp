@@ -121,7 +121,7 @@ Result<HostFile> resting_cib_file(cib::Document cib) {
   if (const auto overrides = applied ? cib_edit::find_overrides(cib, change->assigned, nullptr)
                                      : std::vector<cib_edit::Override>();
       !overrides.empty()) {
-    return fail(Errc::invalid_input, overrides.front().text);
+    return fail(Errc::conflict, overrides.front().text);
   }
   return applied ? cluster_file("cib.xml", cib_store::with_digest(cib.configuration_text()))
                  : applied.error();
