@@ -2,12 +2,14 @@
 #include "ocf-compat/metadata_parser.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include <pugixml.hpp>
 
 #include "core/agent/mainstay_agent.h"
+#include "core/agent/mainstay_agent_values.h"
+#include "core/base/number.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay::ocf {
@@ -15,15 +17,6 @@ namespace {
 
 constexpr std::size_t kMaxDocument = 1024 * 1024;
 constexpr std::int64_t kMaxInterval = 1'000'000'000;
-
-std::string trimmed(std::string_view text) {
-  constexpr std::string_view kBlanks = " \t\r\n";
-  const std::size_t first = text.find_first_not_of(kBlanks);
-  if (first == std::string_view::npos) {
-    return {};
-  }
-  return std::string(text.substr(first, text.find_last_not_of(kBlanks) - first + 1));
-}
 
 bool flag(const pugi::xml_node& node, const char* name) {
   return agent::is_true(node.attribute(name).value());
@@ -128,23 +121,11 @@ void read_extensions(const pugi::xml_node& special, agent::AgentInfo& info) {
 }  // namespace
 
 std::optional<Duration> parse_interval(std::string_view text) {
-  const std::string clean = trimmed(text);
-  std::int64_t number = 0;
-  const auto [end, failure] = std::from_chars(clean.data(), clean.data() + clean.size(), number);
-  if (failure != std::errc() || number < 0 || number > kMaxInterval) {
-    return std::nullopt;
-  }
-  const std::string unit = trimmed(std::string_view(end, clean.data() + clean.size()));
-  constexpr std::pair<std::string_view, std::int64_t> kUnits[] = {
-      {"", 1000},    {"s", 1000},     {"sec", 1000},    {"ms", 1},         {"msec", 1},
-      {"m", 60'000}, {"min", 60'000}, {"h", 3'600'000}, {"hr", 3'600'000}, {"d", 86'400'000},
-  };
-  for (const auto& [name, factor] : kUnits) {
-    if (name == unit) {
-      return Duration(number * factor);
-    }
-  }
-  return std::nullopt;
+  text = trimmed(text);
+  const auto number = take_number<std::int64_t>(text);
+  const auto unit = agent::detail::time_unit(trimmed(text));
+  return number && *number >= 0 && *number <= kMaxInterval && unit ? std::optional(*number * *unit)
+                                                                   : std::nullopt;
 }
 
 Result<agent::AgentInfo> parse_metadata(std::string_view xml) {

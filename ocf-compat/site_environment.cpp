@@ -8,6 +8,7 @@
 
 #include "core/base/distributions.h"
 #include "core/base/read_file.h"
+#include "core/base/text.h"
 
 namespace mainstay::ocf {
 namespace {
@@ -24,11 +25,10 @@ class EnvironmentReader {
     std::vector<Assignment> assignments;
     for (skip(" \t\n\r"); !rest_.empty(); skip(" \t\n\r")) {
       const int line = line_;
-      std::string name = take_before(is_at("#;") ? kLineEnds : "=\n\r");
+      const std::string name = take_before(is_at("#;") ? kLineEnds : "=\n\r");
       if (is_at("=")) {
         take();
-        name.erase(name.find_last_not_of(kBlanks) + 1);
-        assignments.push_back({line, std::move(name), value()});
+        assignments.push_back({line, std::string(trimmed_end(name, kBlanks)), value()});
       }
     }
     return assignments;
@@ -89,9 +89,9 @@ class EnvironmentReader {
       }
     }
     while (true) {
-      std::string plain = take_before("\\\n\r");
+      const std::string plain = take_before("\\\n\r");
       if (!is_at("\\")) {
-        return text + plain.erase(plain.find_last_not_of(kBlanks) + 1);
+        return text.append(trimmed_end(plain, kBlanks));
       }
       take();
       text.append(plain).append(escaped());
@@ -110,9 +110,7 @@ bool Assignment::has_valid_name() const {
 }
 
 std::vector<Assignment> parse_environment_file(std::string_view text) {
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-  text.remove_prefix(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
-  return EnvironmentReader(text).all();
+  return EnvironmentReader(without_byte_order_mark(text)).all();
 }
 
 std::vector<Assignment> read_environment_file(const std::string& path) {

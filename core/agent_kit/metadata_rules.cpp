@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/cib/duration.h"
 
 namespace mainstay::conformance {
 namespace {
@@ -30,8 +31,7 @@ bool is_integer(std::string_view text) {
 /// A number with a unit or none.
 bool is_time(std::string_view text) {
   const std::size_t digits = std::min(text.find_first_not_of("0123456789."), text.size());
-  const Names units = {"", "s", "sec", "ms", "msec", "us", "usec", "m", "min", "h", "hr"};
-  return digits > 0 && contains(units, text.substr(digits));
+  return digits > 0 && cib::is_time_unit(text.substr(digits));
 }
 
 class Reader {

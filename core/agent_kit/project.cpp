@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 
 namespace mainstay::cli {
 namespace {
@@ -67,10 +68,8 @@ std::string class_name(const std::string& name) {
 
 /// Debian allows neither capital letters nor underscores in a package name.
 std::string package_name(const std::string& name) {
-  std::string out = "mainstay-agent-";
-  for (const char c : name) {
-    out += c == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  }
+  std::string out = "mainstay-agent-" + lower_case(name);
+  std::ranges::replace(out, '_', '-');
   return out;
 }
 

@@ -5,6 +5,8 @@
 #include <cctype>
 #include <utility>
 
+#include "core/base/text.h"
+
 namespace mainstay {
 namespace {
 
@@ -49,15 +51,14 @@ std::string take_value(std::string_view& line) {
 
 LogLine parse_log_line(std::string_view line) {
   const std::size_t fields = next_field(line);
-  LogLine parsed{.message = std::string(line.substr(0, fields)), .fields = {}};
-  parsed.message.erase(parsed.message.find_last_not_of(' ') + 1);
+  LogLine parsed{.message = std::string(trimmed_end(line.substr(0, fields), " ")), .fields = {}};
   line.remove_prefix(fields);
   while (!line.empty()) {
     const std::size_t equals = line.find('=');
     std::string name(line.substr(0, equals));
     line.remove_prefix(std::min(equals, line.size() - 1) + 1);
     parsed.fields.emplace_back(std::move(name), take_value(line));
-    line.remove_prefix(std::min(line.find_first_not_of(' '), line.size()));
+    line = trimmed_start(line, " ");
   }
   if (!parsed.fields.empty() && parsed.fields.back().first == "event") {
     parsed.event = std::move(parsed.fields.back().second);

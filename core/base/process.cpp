@@ -12,6 +12,8 @@
 #include <csignal>
 #include <utility>
 
+#include "core/base/text.h"
+
 namespace mainstay {
 namespace {
 
@@ -246,7 +248,7 @@ Result<int> run_attached(const std::vector<std::string>& arguments) {
 }
 
 std::string last_line(std::string_view text) {
-  text = text.substr(0, text.find_last_not_of("\r\n") + 1);
+  text = trimmed_end(text, "\r\n");
   return std::string(text.substr(text.rfind('\n') + 1));
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/script_traits.h"
 
-#include <algorithm>
 #include <cstring>
+
+#include "core/base/text.h"
 
 namespace mainstay::script_traits {
 namespace {
@@ -10,7 +11,7 @@ namespace {
 constexpr std::string_view kLayout = " \t\r\n;\\";
 
 std::string_view after_layout(std::string_view text) {
-  return text.substr(std::min(text.find_first_not_of(kLayout), text.size()));
+  return trimmed_start(text, kLayout);
 }
 
 bool begins_with_code(std::string_view script, std::string_view code) {

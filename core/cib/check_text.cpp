@@ -3,7 +3,6 @@
 // allow or that we do not want (DOCTYPE), and limits on what parsing would cost.
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -11,6 +10,8 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/number.h"
+#include "core/base/utf8.h"
 #include "core/cib/parse.h"
 
 namespace mainstay::cib {
@@ -20,29 +21,16 @@ bool starts_with(std::string_view text, std::size_t at, std::string_view what) {
   return text.compare(at, what.size(), what) == 0;
 }
 
+/// The production "Char" of XML 1.0.
+bool is_xml_character(char32_t code) {
+  return code == 9 || code == 10 || code == 13 || (code >= 0x20 && code <= 0xD7FF) ||
+         (code >= 0xE000 && code <= 0xFFFD) || (code >= 0x10000 && code <= 0x10FFFF);
+}
+
 /// Length of the UTF-8 sequence of an allowed character at `at`; 0 if there is none.
 std::size_t character_length(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t i) {
-    return at + i < text.size() ? static_cast<unsigned char>(text[at + i]) : 0U;
-  };
-  const unsigned first = byte(0);
-  if (first < 0x80) {
-    return first >= 0x20 || first == '\t' || first == '\n' || first == '\r' ? 1 : 0;
-  }
-  const std::size_t length = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
-  if (first < 0xC2 || first > 0xF4) {
-    return 0;
-  }
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xC0U) != 0x80) {
-      return 0;
-    }
-  }
-  const unsigned second = byte(1);
-  const bool overlong = (first == 0xE0 && second < 0xA0) || (first == 0xF0 && second < 0x90);
-  const bool outside = (first == 0xED && second >= 0xA0) || (first == 0xF4 && second >= 0x90);
-  const bool non_character = first == 0xEF && second == 0xBF && byte(2) >= 0xBE;
-  return overlong || outside || non_character ? 0 : length;
+  std::string_view rest = text.substr(at);
+  return is_xml_character(take_character(rest).value_or(0)) ? text.size() - at - rest.size() : 0;
 }
 
 using Bytes = std::array<bool, 256>;
@@ -87,20 +75,8 @@ bool is_character_number(std::string_view digits) {
   if (hex) {
     digits.remove_prefix(1);
   }
-  if (digits.empty() || digits.size() > 8) {
-    return false;
-  }
-  unsigned long code = 0;
-  for (const char c : digits) {
-    const auto u = static_cast<unsigned char>(c);
-    if ((hex ? std::isxdigit(u) : std::isdigit(u)) == 0) {
-      return false;
-    }
-    const int digit = std::isdigit(u) != 0 ? u - '0' : std::tolower(u) - 'a' + 10;
-    code = code * (hex ? 16 : 10) + static_cast<unsigned long>(digit);
-  }
-  return code == 9 || code == 10 || code == 13 || (code >= 0x20 && code <= 0xD7FF) ||
-         (code >= 0xE000 && code <= 0xFFFD) || (code >= 0x10000 && code <= 0x10FFFF);
+  return digits.size() <= 8 &&
+         is_xml_character(parse_number<std::uint32_t>(digits, hex ? 16 : 10).value_or(0));
 }
 
 /// Length of the reference at `at` (an '&'); 0 if it is none that we know.

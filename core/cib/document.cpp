@@ -10,6 +10,7 @@
 
 #include "core/base/check.h"
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/attribute_sets.h"
 #include "core/cib/digest.h"
 #include "core/cib/parse.h"
@@ -186,9 +187,7 @@ Document& Document::operator=(Document&&) noexcept = default;
 Document::~Document() = default;
 
 Result<Document> Document::parse(std::string xml, const std::string& source) {
-  if (xml.starts_with("\xEF\xBB\xBF")) {
-    xml.erase(0, 3);  // a byte order mark
-  }
+  xml.erase(0, xml.size() - without_byte_order_mark(xml).size());
   Document document;
   Tree& tree = document.tree();
   tree.laid_out = std::move(xml);

@@ -4,10 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <string>
 
+#include "core/base/number.h"
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/model/score.h"
 
@@ -64,24 +65,16 @@ std::optional<Duration> parse_iso_duration(std::string_view text) {
   return total;
 }
 
-/// 0: no such unit. As Pacemaker, only the beginning of the word counts.
-std::int64_t unit_of(std::string_view word) {
-  if (word.starts_with("ms")) {
-    return 1;
-  }
-  if (word.empty() || word[0] == 's' || word[0] == '.') {
-    return kSecond;
-  }
-  return word[0] == 'm' ? kMinute : word[0] == 'h' ? kHour : 0;
-}
-
-std::string_view trimmed(std::string_view text) {
-  constexpr const char* kBlanks = " \t\n\r\f\v";
-  const std::size_t begin = text.find_first_not_of(kBlanks);
-  return begin == std::string_view::npos
-             ? std::string_view()
-             : text.substr(begin, text.find_last_not_of(kBlanks) - begin + 1);
-}
+struct TimeUnit {
+  std::string_view symbol;
+  std::string_view name;
+  std::int64_t length = 0;  ///< 0: a thousandth of a millisecond
+};
+constexpr auto kTimeUnits = std::to_array<TimeUnit>({{"us", "usec"},
+                                                     {"ms", "msec", 1},
+                                                     {"s", "sec", kSecond},
+                                                     {"m", "min", kMinute},
+                                                     {"h", "hr", kHour}});
 
 }  // namespace
 
@@ -109,41 +102,42 @@ std::optional<std::vector<DurationPart>> split_iso_duration(std::string_view tex
 }
 
 std::optional<Duration> parse_duration(std::string_view text) {
-  const auto begin = text.find_first_not_of(" \t");
-  if (begin == std::string_view::npos) {
-    return std::nullopt;
-  }
-  text.remove_prefix(begin);
+  text = trimmed_start(text, " \t");
   if (text == "INFINITY" || text == "+INFINITY") {
     return Duration(model::kInfinity * kSecond);
   }
-  if (text[0] == 'P') {
+  if (text.starts_with('P')) {
     return parse_iso_duration(text);
   }
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc()) {
+  const auto number = take_number<std::int64_t>(text);
+  if (!number) {
     return std::nullopt;
   }
-  std::string unit(end, text.data() + text.size());
-  std::erase_if(unit, [](unsigned char c) { return std::isspace(c) != 0; });
-  if (unit.starts_with("us")) {
-    return Duration(number / 1000);
+  std::string word(text);
+  std::erase_if(word, [](char c) { return kWhiteSpace.contains(c); });
+  if (word.empty() || word[0] == '.') {
+    return times(*number, kSecond);
   }
-  const std::int64_t milliseconds = unit_of(unit);
-  return milliseconds == 0 ? std::nullopt : times(number, milliseconds);
+  // As in Pacemaker, only the beginning of the word counts.
+  for (const TimeUnit& unit : kTimeUnits) {
+    if (word.starts_with(unit.symbol)) {
+      return unit.length == 0 ? Duration(*number / 1000) : times(*number, unit.length);
+    }
+  }
+  return std::nullopt;
+}
+
+bool is_time_unit(std::string_view word) {
+  return word.empty() || std::ranges::any_of(kTimeUnits, [word](const TimeUnit& unit) {
+           return word == unit.symbol || word == unit.name;
+         });
 }
 
 bool is_plain_duration(std::string_view text) {
-  constexpr auto kUnits = std::to_array<std::string_view>(
-      {"", "us", "usec", "ms", "msec", "s", "sec", "m", "min", "h", "hr"});
   constexpr std::int64_t kMost = 1'000'000'000'000;
   text = trimmed(text);
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const auto digits = static_cast<std::size_t>(end - text.data());
-  return error == std::errc() && number >= 0 && number <= kMost &&
-         std::find(kUnits.begin(), kUnits.end(), trimmed(text.substr(digits))) != kUnits.end();
+  const auto number = take_number<std::int64_t>(text);
+  return number && *number >= 0 && *number <= kMost && is_time_unit(trimmed(text));
 }
 
 bool is_duration(std::string_view text) {

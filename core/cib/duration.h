@@ -15,6 +15,9 @@ namespace mainstay::cib {
 /// month 30). Nothing for other texts and for what exceeds a thousand years.
 std::optional<Duration> parse_duration(std::string_view text);
 
+/// Whether Pacemaker documents the word as a unit of time, such as "s" or "min". It may be empty.
+bool is_time_unit(std::string_view word);
+
 /// "3M" in an ISO 8601 duration.
 struct DurationPart {
   std::int64_t count = 0;

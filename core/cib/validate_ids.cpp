@@ -3,11 +3,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <optional>
 #include <set>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/complaints.h"
 
 namespace mainstay::cib {
@@ -96,9 +96,7 @@ constexpr std::string_view kReplicaMark = "-";
 
 void check_location_node(const pugi::xml_node& location, const std::set<std::string>& nodes,
                          Complaints& complaints) {
-  std::string name = location.attribute("node").value();
-  std::transform(name.begin(), name.end(), name.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  const std::string name = lower_case(location.attribute("node").value());
   const std::string unnumbered = name.substr(0, name.find_last_not_of("0123456789") + 1);
   const bool known =
       nodes.contains(name) || (unnumbered.ends_with(kReplicaMark) && nodes.contains(unnumbered));
@@ -113,11 +111,7 @@ void check_location_node(const pugi::xml_node& location, const std::set<std::str
 /// names of those inside a bundle.
 std::set<std::string> node_names(const pugi::xml_node& configuration) {
   std::set<std::string> names;
-  const auto add = [&](std::string name) {
-    std::transform(name.begin(), name.end(), name.begin(),
-                   [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    names.insert(std::move(name));
-  };
+  const auto add = [&](std::string_view name) { names.insert(lower_case(name)); };
   for (const pugi::xml_node& node : configuration.child("nodes").children("node")) {
     add(node.attribute("uname").value());
   }

@@ -2,14 +2,18 @@
 #include "core/client/cib_file.h"
 
 #include <bzlib.h>
+#include <iconv.h>
 
+#include <algorithm>
 #include <array>
+#include <bit>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
 #include <utility>
 
+#include "core/base/format.h"
 #include "core/base/memory.h"
 #include "core/base/read_file.h"
 
@@ -49,39 +53,24 @@ Result<std::string> decompress(std::string packed, const std::string& path) {
   return text;
 }
 
-void append_utf8(std::string& text, char32_t point) {
-  const auto put = [&](char32_t bits) { text += static_cast<char>(bits); };
-  if (point < 0x80) {
-    put(point);
-  } else if (point < 0x800) {
-    put(0xC0 | (point >> 6U));
-    put(0x80 | (point & 0x3F));
-  } else {
-    put(point < 0x10000 ? 0xE0 | (point >> 12U) : 0xF0 | (point >> 18U));
-    if (point >= 0x10000) {
-      put(0x80 | ((point >> 12U) & 0x3F));
-    }
-    put(0x80 | ((point >> 6U) & 0x3F));
-    put(0x80 | (point & 0x3F));
-  }
-}
-
 /// Some editors save UTF-16 as "Unicode". It begins with a byte order mark.
-std::string from_utf16(const std::string& text) {
-  const bool little = text[0] == '\xFF';
-  const auto unit_at = [&](std::size_t place) -> char32_t {
-    const char32_t first = static_cast<unsigned char>(text[place]);
-    const char32_t second = static_cast<unsigned char>(text[place + 1]);
-    return little ? (second << 8U) | first : (first << 8U) | second;
-  };
-  std::string converted;
-  for (std::size_t place = 2; place + 1 < text.size(); place += 2) {
-    char32_t point = unit_at(place);
-    if (point >= 0xD800 && point < 0xDC00 && place + 3 < text.size()) {
-      place += 2;
-      point = 0x10000 + ((point - 0xD800) << 10U) + (unit_at(place) - 0xDC00);
-    }
-    append_utf8(converted, point);
+Result<std::string> from_utf16(std::string text, const std::string& path) {
+  iconv_t converter = ::iconv_open("UTF-8", "UTF-16");
+  if (std::bit_cast<std::intptr_t>(converter) == -1) {
+    return fail_errno("cannot convert " + path + " from UTF-16");
+  }
+  std::string converted(text.size() / 2 * 3, '\0');
+  char* from = text.data();
+  char* to = converted.data();
+  std::size_t left = text.size() / 2 * 2;  // A Unix editor may have appended a line break.
+  std::size_t room = converted.size();
+  ::iconv(converter, &from, &left, &to, &room);
+  ::iconv_close(converter);
+  converted.resize(converted.size() - room);
+  if (left > 0) {
+    return fail(Errc::invalid_input,
+                formatted("{}:{}: the text is not valid UTF-16. Save the file as UTF-8", path,
+                          std::ranges::count(converted, '\n') + 1));
   }
   // The XML declaration may name UTF-16.
   const std::size_t end = converted.starts_with("<?xml") ? converted.find("?>") : std::string::npos;
@@ -93,7 +82,7 @@ std::string from_utf16(const std::string& text) {
 Result<std::string> read_cib_text(const std::string& path) {
   auto text = read_file(path, kMaxFileSize);
   if (text && (text->starts_with("\xFF\xFE") || text->starts_with("\xFE\xFF"))) {
-    return from_utf16(*text);
+    return from_utf16(std::move(*text), path);
   }
   return text && text->starts_with("BZh") ? decompress(std::move(*text), path) : std::move(text);
 }

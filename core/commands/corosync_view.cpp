@@ -3,13 +3,13 @@
 
 #include <arpa/inet.h>
 
-#include <algorithm>
 #include <array>
 #include <cctype>
 #include <map>
 
 #include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/base/text.h"
 #include "core/corosync_conf/conf_device.h"
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/corosync_options.h"
@@ -140,9 +140,7 @@ std::string quorum_text(const ConfSection& conf) {
 
 std::string corosync_json(const ConfSection& conf) {
   const std::string uuid = totem_value(conf, "cluster_uuid");
-  std::string transport = transport_of(conf);
-  std::transform(transport.begin(), transport.end(), transport.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+  const std::string transport = upper_case(transport_of(conf));
   OrderedJson json = OrderedJson::object();
   json["cluster_name"] = totem_value(conf, "cluster_name");
   json["cluster_uuid"] = uuid.empty() ? OrderedJson(nullptr) : OrderedJson(uuid);

@@ -8,6 +8,7 @@
 
 #include "core/api/transport/known_hosts.h"
 #include "core/base/saved_state.h"
+#include "core/base/text.h"
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/packaged_conf.h"
 
@@ -27,7 +28,7 @@ bool can_stand_for_address(const ConfNode& node, const Strings& members, Way way
 
 /// Whether the file exists and is not the package's example. An invalid file counts as a cluster's.
 bool is_of_a_cluster(const std::string& corosync_conf) {
-  if (corosync_conf.find_first_not_of(" \t\r\n") == std::string::npos) {
+  if (trimmed(corosync_conf).empty()) {
     return false;
   }
   const Result<CorosyncConf> conf = corosync_conf::parse_corosync_conf(corosync_conf);

@@ -3,6 +3,7 @@
 
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/base/text.h"
 
 namespace mainstay::corosync_conf {
 namespace {
@@ -10,19 +11,13 @@ namespace {
 constexpr std::size_t kMaxLine = 510;  // bytes, without its end
 constexpr std::string_view kBlanks = " \t";
 
-std::string_view trim(std::string_view text, std::string_view behind = kBlanks) {
-  const std::size_t first = text.find_first_not_of(kBlanks);
-  if (first == std::string_view::npos) {
-    return {};
-  }
-  const std::size_t last = text.find_last_not_of(behind);
-  return last == std::string_view::npos || last < first ? std::string_view()
-                                                        : text.substr(first, last - first + 1);
+std::string_view trim(std::string_view text) {
+  return trimmed(text, kBlanks);
 }
 
 /// The name of a section or a key: corosync drops colons and braces behind it, as in "nodelist: {".
 std::string_view name_in(std::string_view text) {
-  return trim(text, " \t:{");
+  return trimmed_end(trim(text), " \t:{");
 }
 
 Result<ConfLine> opening(std::string_view name, std::string_view behind) {

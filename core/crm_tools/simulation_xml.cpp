@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/crm_tools/simulation_xml.h"
 
-#include <algorithm>
-#include <cctype>
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/report/plan/score_text.h"
 #include "core/report/status/status_xml.h"
 
@@ -117,12 +116,6 @@ void add_places(Attributes& attributes, const Decision& decision) {
                           decision.from.empty() ? decision.to : decision.from);
 }
 
-std::string in_small_letters(std::string word) {
-  std::transform(word.begin(), word.end(), word.begin(),
-                 [](unsigned char letter) { return static_cast<char>(std::tolower(letter)); });
-  return word;
-}
-
 void add_action(report::XmlLines& xml, const model::GraphAction& action) {
   using model::ActionKind;
   if (action.kind == ActionKind::fence) {
@@ -212,7 +205,7 @@ void add_decisions(report::XmlLines& xml, const std::vector<Decision>& decisions
       xml.add("node_action", {{"task", task}, {"node", decision.subject}, {"reason", reason}});
       continue;
     }
-    Attributes attributes = {{"action", in_small_letters(model::verb_text(decision.verb))},
+    Attributes attributes = {{"action", lower_case(model::verb_text(decision.verb))},
                              {"resource", decision.subject}};
     add_places(attributes, decision);
     if (decision.reason) {

@@ -6,17 +6,13 @@
 #include "core/base/format.h"
 #include "core/base/nearest_word.h"
 #include "core/base/printable.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay::daemon {
 namespace {
 
 constexpr std::size_t kMaxQuoted = 80;
-
-std::string_view strip(std::string_view text, std::string_view characters = " \t") {
-  text.remove_prefix(std::min(text.find_first_not_of(characters), text.size()));
-  return text.substr(0, text.find_last_not_of(characters) + 1);
-}
 
 std::string excerpt(std::string_view text) {
   return printable(text.substr(0, kMaxQuoted));
@@ -30,19 +26,19 @@ class ConfigChecker {
   /// The fault of a line that is neither empty nor a comment; empty if it has none.
   std::string fault_of(std::string_view line, const std::string& location) {
     if (line.starts_with('[') && line.ends_with(']')) {
-      section_ = strip(line, "[]") == "default" ? "" : excerpt(line);
+      section_ = trimmed(line, "[]") == "default" ? "" : excerpt(line);
       return {};
     }
     const bool has_value = line.contains('=');
-    const std::string name(strip(strip(take_until(line, '=')), "\"'"));
-    const std::string_view value = strip(line.substr(0, line.find('#')));
+    const std::string name(trimmed(trimmed(take_until(line, '='), " \t"), "\"'"));
+    const std::string_view value = trimmed(line.substr(0, line.find('#')), " \t");
     if (!std::ranges::contains(known_, name)) {
       return unknown_name(name, has_value);
     }
     if (!section_.empty()) {
       return formatted("'{}' is ignored because it follows {}. Remove that line", name, section_);
     }
-    const std::string shown = formatted("{}: '{}'", location, excerpt(strip(value, "\"'")));
+    const std::string shown = formatted("{}: '{}'", location, excerpt(trimmed(value, "\"'")));
     if (!locations_.emplace(name, shown).second) {
       return formatted("'{}' is set more than once. Remove all but one line", name);
     }
@@ -77,29 +73,13 @@ class ConfigChecker {
 
 }  // namespace
 
-std::string normalize_config(std::string_view content) {
-  if (constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-      content.starts_with(kByteOrderMark)) {
-    content.remove_prefix(kByteOrderMark.size());
-  }
-  std::string normalized;
-  char previous = '\0';
-  for (const char each : content) {
-    if (each != '\n' || previous != '\r') {
-      normalized += each == '\r' ? '\n' : each;
-    }
-    previous = each;
-  }
-  return normalized;
-}
-
 ConfigCheck check_config(const std::string& path, std::string_view content,
                          const std::vector<std::string>& known) {
   ConfigChecker checker(known);
   ConfigCheck check;
   std::size_t faults = 0;
   for (int number = 1; !content.empty(); ++number) {
-    const std::string_view line = strip(take_until(content, '\n'));
+    const std::string_view line = trimmed(take_until(content, '\n'), " \t");
     if (line.empty() || line.starts_with('#') || line.starts_with(';')) {
       continue;
     }

@@ -19,10 +19,7 @@ struct ConfigCheck {
   std::map<std::string, std::string> locations;
 };
 
-/// `content` without a byte order mark, and with LF for CR and CRLF line ends.
-std::string normalize_config(std::string_view content);
-
-/// Checks the normalized content of the file `path` against the `known` names.
+/// Checks the normalized_lines() of the file `path` against the `known` names.
 ConfigCheck check_config(const std::string& path, std::string_view content,
                          const std::vector<std::string>& known);
 

@@ -11,6 +11,7 @@
 
 #include "core/base/command_line.h"
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/daemon/config_check.h"
 #include "core/daemon/install_paths.h"
 
@@ -57,7 +58,7 @@ Reading read_options(std::span<char*> arguments, bool normalize) {
   command_line.set_configuration("--config", kConfigFile, "Configuration file (option = value)",
                                  [&](const std::string& path, const std::string& content) {
                                    std::string text =
-                                       normalize ? normalize_config(content) : content;
+                                       normalize ? normalized_lines(content) : content;
                                    reading.is_normalized = text != content;
                                    reading.check = check_config(path, text, setting_names());
                                    return text;

@@ -2,8 +2,6 @@
 // See device.h. The forms of the parameters are those that Pacemaker's fencer reads.
 #include "core/fencing/device.h"
 
-#include <strings.h>
-
 #include <algorithm>
 #include <limits>
 #include <optional>
@@ -84,7 +82,7 @@ Duration own_timeout(const Device& device, std::string_view action) {
 }  // namespace
 
 bool is_same_node(std::string_view a, std::string_view b) {
-  return a.size() == b.size() && ::strncasecmp(a.data(), b.data(), a.size()) == 0;
+  return equal_ignoring_case(a, b);
 }
 
 Device as_on_node(Device device, const std::string& node) {

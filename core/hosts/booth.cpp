@@ -8,6 +8,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/hosts/cluster.h"
@@ -24,9 +25,7 @@ bool consists_of(std::string_view text, std::string_view beside_letters_and_digi
 }
 
 std::string_view bare(std::string_view text) {
-  constexpr std::string_view kAround = " \t\r\"";
-  text.remove_prefix(std::min(text.find_first_not_of(kAround), text.size()));
-  return text.substr(0, text.find_last_not_of(kAround) + 1);
+  return trimmed(text, " \t\r\"");
 }
 
 struct BoothLine {

@@ -2,6 +2,7 @@
 #include "core/hosts/quorum_device.h"
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 
 namespace mainstay::cli {
 namespace {
@@ -14,7 +15,7 @@ HostStep step(const Strings& hosts, const char* verb, const std::string& failure
 }  // namespace
 
 Result<std::string> base64_output(const std::string& host, std::string output) {
-  output.erase(output.find_last_not_of('\n') + 1);
+  output.resize(trimmed_end(output, "\n").size());
   const bool is_base64 =
       !output.empty() && output.size() % 4 == 0 &&
       output.find_first_not_of(

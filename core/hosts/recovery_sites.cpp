@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/saved_state.h"
+#include "core/base/text.h"
 #include "core/hosts/cluster.h"
 #include "core/hosts/verbs.h"
 
@@ -22,8 +23,7 @@ HostStep report_change(const Site& local, const Site& remote) {
 Result<Sites> parse_sites(std::string_view text) {
   Sites sites;
   for (Site* const site : {&sites.local, &sites.remote}) {
-    std::string_view line = take_until(text, '\n');
-    line.remove_suffix(line.ends_with('\r') ? 1 : 0);
+    std::string_view line = trimmed_end(take_until(text, '\n'), "\r");
     site->role = take_until(line, ' ');
     while (!line.empty()) {
       site->hosts.emplace_back(take_until(line, ' '));

@@ -3,12 +3,14 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 
 #include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/saved_state.h"
 #include "core/base/shell_quote.h"
+#include "core/base/utf8.h"
 #include "core/hosts/backup.h"
 #include "core/hosts/booth.h"
 #include "core/hosts/quorum_device.h"
@@ -132,30 +134,20 @@ Result<HostFile> secret_file(const std::string& label, std::string_view name, st
 std::string as_text(std::string_view bytes) {
   std::string text;
   for (const char each : bytes) {
-    const auto byte = static_cast<unsigned char>(each);
-    if (byte < 0x80) {
-      text += each;
-    } else {
-      text += static_cast<char>(0xC0U | (byte >> 6U));
-      text += static_cast<char>(0x80U | (byte & 0x3FU));
-    }
+    append_character(text, static_cast<unsigned char>(each));
   }
   return text;
 }
 
 std::string as_bytes(std::string_view text) {
   std::string bytes;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    if (byte < 0x80) {
-      bytes += text[i];
-    } else if ((byte == 0xC2 || byte == 0xC3) && i + 1 < text.size()) {
-      bytes +=
-          static_cast<char>((byte & 3U) << 6U | (static_cast<unsigned char>(text[++i]) & 0x3FU));
-    } else {
+  while (!text.empty()) {
+    const std::optional<char32_t> character = take_character(text);
+    if (!character || *character > 0xFF) {
       throw ipc::Malformed{
           "the data contains a character above U+00FF, which does not encode a byte"};
     }
+    bytes += static_cast<char>(*character);
   }
   return bytes;
 }

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The subsystem "pacemaker" of ha_cluster_exporter, which reads the same two documents.
-#include <algorithm>
 #include <array>
-#include <cctype>
 #include <ctime>
 #include <limits>
 #include <string_view>
 
 #include <pugixml.hpp>
 
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/metrics/families.h"
 #include "core/model/score.h"
@@ -20,12 +19,6 @@ constexpr double kInfinite = std::numeric_limits<double>::infinity();
 
 std::string value(const pugi::xml_node& node, const char* name) {
   return node.attribute(name).value();
-}
-
-std::string lower(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return text;
 }
 
 double score(const std::string& text) {
@@ -68,7 +61,7 @@ void add_resource(Exposition& to, const pugi::xml_node& resource, const Collecti
             {"managed", value(resource, "managed")},
             {"node", value(resource.child("node"), "name")},
             {"resource", value(resource, "id")},
-            {"role", lower(value(resource, "role"))},
+            {"role", lower_case(value(resource, "role"))},
             {"status", status}},
            value(resource, status) == "true" ? 1 : 0);
   }
@@ -121,7 +114,7 @@ void add_locations(Exposition& to, const pugi::xml_node& constraints) {
     to.add({{"constraint", value(location, "id")},
             {"node", value(location, "node")},
             {"resource", value(location, "rsc")},
-            {"role", lower(value(location, "role"))}},
+            {"role", lower_case(value(location, "role"))}},
            score(value(location, "score")));
   }
 }

@@ -14,6 +14,7 @@
 #include "core/base/format.h"
 #include "core/base/memory.h"
 #include "core/base/read_file.h"
+#include "core/base/text.h"
 #include "core/cib/digest.h"
 #include "core/client/acting_user.h"
 #include "core/client/remote_session.h"
@@ -43,9 +44,7 @@ Result<std::string> external_secret(const std::filesystem::path& config_file,
   }
   auto text = read_file(config_file.parent_path() / name, kMaxSecretBytes);
   if (text) {
-    constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
-    text->erase(text->find_last_not_of("\r\n") + 1);
-    text->erase(0, text->starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
+    return std::string(trimmed_end(without_byte_order_mark(*text), "\r\n"));
   }
   return text;
 }

@@ -4,11 +4,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <csignal>
 #include <cstdlib>
 
 #include "core/base/read_file.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay::remote {
@@ -16,8 +16,8 @@ namespace mainstay::remote {
 std::map<std::string, std::string> parse_environment(std::string_view text) {
   std::map<std::string, std::string> variables;
   while (!text.empty()) {
-    std::string_view line = take_until(text, '\n');
-    line.remove_prefix(std::min(line.find_first_not_of(" \t\xEF\xBB\xBF"), line.size()));
+    const std::string_view line =
+        trimmed_start(without_byte_order_mark(take_until(text, '\n')), " \t");
     const std::size_t end = line.find_first_of("=# \t");
     if (end == 0 || end == std::string_view::npos || line[end] != '=') {
       continue;

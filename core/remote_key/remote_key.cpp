@@ -12,12 +12,12 @@
 #include "core/base/number.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
+#include "core/base/text.h"
 
 namespace mainstay::remote_key {
 namespace {
 
 constexpr std::string_view kMagic = "mainstay-node-key";
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::size_t kMaxFile = 1UL << 20U;
 constexpr std::size_t kKeySize = 32;
 
@@ -72,8 +72,7 @@ Result<Key> read(const std::string& path) {
     return fail(Errc::invalid_input,
                 formatted("the key file {} is empty. Copy it from a cluster node", path));
   }
-  std::istringstream words(
-      text->substr(text->starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
+  std::istringstream words{std::string(without_byte_order_mark(*text))};
   std::string magic;
   std::string format;
   std::string node;

@@ -8,6 +8,7 @@
 #include "core/agent/mainstay_agent_partial.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 #include "plugins/drbd/kernel.h"
 #include "plugins/shared/partial/cluster_value.h"
@@ -39,8 +40,7 @@ Strings includes_in(std::string_view config, std::string_view directory) {
     std::string_view line = take_until(config, '\n');
     line = take_until(line, '#');
     if (const std::size_t keyword = line.find(kKeyword); keyword != std::string_view::npos) {
-      line.remove_prefix(keyword + kKeyword.size());
-      line.remove_prefix(std::min(line.find_first_not_of(" \t\""), line.size()));
+      line = trimmed_start(line.substr(keyword + kKeyword.size()), " \t\"");
       const std::string_view pattern = line.substr(0, line.find_first_of("\";"));
       patterns.push_back(formatted("{}{}", pattern.starts_with('/') ? "" : directory, pattern));
     }

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay::postgresql {
@@ -24,10 +25,6 @@ std::string single_quoted(std::string_view value) {
     text += c == '\'' || c == '\\' ? std::string{'\\', c} : std::string(1, c == '\n' ? ' ' : c);
   }
   return text + "'";
-}
-
-char lowered(char c) {
-  return static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
 }
 
 Strings words_of(std::string_view line) {
@@ -92,9 +89,8 @@ std::string with_settings(std::string_view text,
   std::string result;
   while (!text.empty()) {
     const std::string_view line = take_until(text, '\n');
-    std::string name(line.substr(std::min(line.find_first_not_of(" \t"), line.size())));
-    name.resize(std::min(name.find_first_of(" \t='"), name.size()));
-    std::ranges::transform(name, name.begin(), lowered);
+    const std::string_view setting = trimmed_start(line, " \t");
+    const std::string name = lower_case(setting.substr(0, setting.find_first_of(" \t='")));
     if (!settings.contains(name)) {
       result.append(line).append("\n");
     }

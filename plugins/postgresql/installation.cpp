@@ -13,6 +13,7 @@
 #include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 
 namespace mainstay::postgresql {
@@ -20,23 +21,18 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string_view without_blanks(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(" \t\r"), text.size()));
-  return text.substr(0, text.find_last_not_of(" \t\r") + 1);
-}
-
 /// Reads the lines NAME = VALUE and NAME = 'VALUE'.
 std::map<std::string, std::string> assignments_in(std::string_view text) {
   std::map<std::string, std::string> values;
   while (!text.empty()) {
-    std::string_view line = without_blanks(take_until(text, '\n'));
+    std::string_view line = trimmed(take_until(text, '\n'));
     if (line.starts_with('#') || !line.contains('=')) {
       continue;
     }
-    const std::string name(without_blanks(take_until(line, '=')));
-    line = without_blanks(line);
+    const std::string name(trimmed(take_until(line, '=')));
+    line = trimmed(line);
     values[name] = line.starts_with('\'') ? line.substr(1, line.find('\'', 1) - 1)
-                                          : without_blanks(take_until(line, '#'));
+                                          : trimmed(take_until(line, '#'));
   }
   return values;
 }
@@ -58,7 +54,7 @@ void read_control_data(std::string_view text, Data& data) {
   while (!text.empty()) {
     std::string_view line = take_until(text, '\n');
     const std::string_view name = take_until(line, ':');
-    values[name] = without_blanks(line);
+    values[name] = trimmed(line);
   }
   const auto number = [&](const char* name) {
     return leading_number<std::uint64_t>(values[name]).value_or(0);
@@ -220,7 +216,7 @@ std::string Installation::run(const agent::CommandLine& command, Milliseconds li
   // The last line is often only about the cleanup.
   std::vector<std::string> lines;
   for (std::string_view rest = ended.errors; !rest.empty() && lines.size() < 3;) {
-    lines.emplace_back(without_blanks(take_until(rest, '\n')));
+    lines.emplace_back(trimmed(take_until(rest, '\n')));
   }
   throw Failure(lines.empty() ? ended.result.reason : join(lines, "; "));
 }

@@ -3,9 +3,7 @@
 
 #include <sys/stat.h>
 
-#include <array>
-#include <ctime>
-
+#include "core/base/clock.h"
 #include "core/base/format.h"
 #include "core/base/number.h"
 
@@ -61,12 +59,8 @@ void move_to_other_file_system(const Site& site, const std::vector<Path>& entrie
 }  // namespace
 
 std::string dated_name(const char* kind) {
-  const std::time_t now = std::time(nullptr);
-  std::tm parts{};
-  std::array<char, 32> text{};
-  static_cast<void>(
-      std::strftime(text.data(), text.size(), "%Y%m%dT%H%M%SZ", ::gmtime_r(&now, &parts)));
-  return formatted("{}-{}-{}", kind, text.data(), random_hex(2));
+  return formatted("{}-{}-{}", kind, date_text(wall_now(), Zone::utc, "%Y%m%dT%H%M%SZ"),
+                   random_hex(2));
 }
 
 void make_owned_directory(const Site& site, const Path& directory) {

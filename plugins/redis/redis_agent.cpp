@@ -9,6 +9,7 @@
 #include "core/base/distributions.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 #include "plugins/redis/replication.h"
 #include "plugins/shared/partial/cluster_value.h"
@@ -28,17 +29,14 @@ std::string config_path(const ActionContext& context) {
       context.configured("config").value_or(::access(first, F_OK) == 0 ? first : second));
 }
 
-std::string_view without_indent(std::string_view text) {
-  return text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
-}
-
 /// Like the script, this keeps quotes and ignores included files.
 std::string_view password_in(std::string_view config) {
   constexpr std::string_view kKeyword = "requirepass";
   std::string_view password;
   while (!config.empty()) {
-    if (const auto line = without_indent(take_until(config, '\n')); line.starts_with(kKeyword)) {
-      password = without_indent(line.substr(kKeyword.size()));
+    if (const auto line = trimmed_start(take_until(config, '\n'), " \t");
+        line.starts_with(kKeyword)) {
+      password = trimmed_start(line.substr(kKeyword.size()), " \t");
     }
   }
   return password;

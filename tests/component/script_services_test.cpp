@@ -7,6 +7,7 @@
 #include <set>
 #include <thread>
 
+#include "core/agent/mainstay_agent_process.h"
 #include "core/executor/host/leftovers.h"
 #include "core/executor/host/process_table.h"
 #include "tests/component/executor_fixture.h"
@@ -276,9 +277,9 @@ TEST(ServiceRecord, ReadsFormatVersion1) {
 
 TEST(ProcessTable, ParsesAProgramNameWithParentheses) {
   const auto entry =
-      host::parse_process_stat("42 (a) Z (b) S 7 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 1 0 900 0");
+      agent::detail::parse_status("42 (a) Z (b) S 7 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 1 0 900 0");
   ASSERT_TRUE(entry);
-  EXPECT_EQ(entry->id, (host::ProcessId{42, 900}));
+  EXPECT_EQ(entry->process, (agent::Process{42, 900}));
   EXPECT_EQ(entry->parent, 7);
   EXPECT_FALSE(entry->is_zombie);
 }

@@ -6,6 +6,7 @@
 
 #include "core/api/server/logins.h"
 #include "core/base/format.h"
+#include "core/base/text.h"
 
 namespace mainstay::api {
 namespace {
@@ -16,13 +17,6 @@ constexpr const char* kPolicy =
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self' "
     "data:; "
     "manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-
-std::string_view trimmed(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(" \t");
-  const std::size_t last = text.find_last_not_of(" \t");
-  return first == std::string_view::npos ? std::string_view()
-                                         : text.substr(first, last - first + 1);
-}
 
 /// Calls `use` with each part until it is true.
 template <class Use>

@@ -11,6 +11,7 @@
 #include "core/api/transport/tokens.h"
 #include "core/base/number.h"
 #include "core/base/read_file.h"
+#include "core/base/text.h"
 #include "core/base/write_file.h"
 
 namespace mainstay::api {
@@ -39,10 +40,9 @@ std::string invitation_code(const Invitation& invitation) {
 
 Result<Invitation> parse_invitation(std::string_view code) {
   std::string digits;
-  for (const char each : code) {
-    const auto byte = static_cast<unsigned char>(each);
-    if (std::isxdigit(byte) != 0) {
-      digits += static_cast<char>(std::tolower(byte));
+  for (const char each : lower_case(code)) {
+    if (std::isxdigit(static_cast<unsigned char>(each)) != 0) {
+      digits += each;
     } else if (each != '-' && each != ' ') {
       digits.clear();
       break;

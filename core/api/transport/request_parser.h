@@ -3,7 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <cctype>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -13,6 +12,7 @@
 #include <boost/beast/http/string_body.hpp>
 
 #include "core/api/transport/http.h"
+#include "core/base/text.h"
 
 namespace mainstay::api {
 
@@ -39,10 +39,7 @@ inline HttpRequest values_of(
   request.path = target.substr(0, question);
   request.query = target.substr(std::min(question + 1, target.size()));
   for (const auto& field : message) {
-    std::string name(view_of(field.name_string()));
-    std::transform(name.begin(), name.end(), name.begin(),
-                   [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    request.fields.emplace(std::move(name), view_of(field.value()));
+    request.fields.emplace(lower_case(view_of(field.name_string())), view_of(field.value()));
   }
   request.body = std::move(message.body());
   return request;

@@ -3,10 +3,9 @@
 
 #include <unistd.h>
 
-#include <cctype>
-
 #include "core/base/check.h"
 #include "core/base/hashes.h"
+#include "core/base/text.h"
 
 namespace mainstay::api {
 
@@ -16,9 +15,9 @@ std::string digest_of(std::string_view bytes) {
 
 std::string in_groups(std::string_view digits) {
   std::string text;
-  for (const char digit : digits) {
+  for (const char digit : upper_case(digits)) {
     text += text.size() % 5 == 4 ? "-" : "";
-    text += static_cast<char>(std::toupper(static_cast<unsigned char>(digit)));
+    text += digit;
   }
   return text;
 }

@@ -4,11 +4,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <array>
-#include <cerrno>
-#include <cstdio>
 #include <sstream>
 
+#include "core/agent/mainstay_agent_start_record.h"
 #include "core/base/format.h"
 #include "ocf-compat/shell_agent.h"
 
@@ -29,12 +27,12 @@ ActionRecordFile::ActionRecordFile(const std::string& directory, const std::stri
     : path_(directory + "/" + record_name(resource)) {}
 
 std::optional<ActionRecord> ActionRecordFile::read() const {
-  std::array<char, 128> text{};
-  if (::readlink(path_.c_str(), text.data(), text.size() - 1) <= 0) {
+  const auto text = agent::detail::read_link(path_);
+  if (!text) {
     return std::nullopt;
   }
   ActionRecord record;
-  std::istringstream(text.data()) >> record.mark >> record.host.pid >> record.host.started >>
+  std::istringstream(*text) >> record.mark >> record.host.pid >> record.host.started >>
       record.session;
   return record;
 }
@@ -42,17 +40,12 @@ std::optional<ActionRecord> ActionRecordFile::read() const {
 Status ActionRecordFile::write(const ActionRecord& record) const {
   const std::string text =
       formatted("{} {} {} {}", record.mark, record.host.pid, record.host.started, record.session);
-  if (::symlink(text.c_str(), path_.c_str()) == 0) {
+  if (agent::detail::write_link(path_, text)) {
     return Done{};
   }
   ::mkdir(path_.substr(0, path_.rfind('/')).c_str(), 0700);
-  const std::string draft = path_ + " new";
-  ::unlink(draft.c_str());
-  if (::symlink(text.c_str(), draft.c_str()) != 0 ||
-      std::rename(draft.c_str(), path_.c_str()) != 0) {
-    return fail_errno("cannot write " + path_);
-  }
-  return Done{};
+  return agent::detail::write_link(path_, text) ? Status(Done{})
+                                                : fail_errno("cannot write " + path_);
 }
 
 void ActionRecordFile::remove() const {

@@ -9,25 +9,33 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <fstream>
+#include <system_error>
 
 #include "core/agent/mainstay_agent_process.h"
 #include "core/base/child_process.h"
-#include "core/base/read_file.h"
+#include "core/base/text.h"
 #include "core/base/time.h"
 
 namespace mainstay::executor::host {
 namespace {
 
-constexpr std::size_t kMaxStat = 4096;
-
 using agent::detail::leading_number;
+
+/// The SDK throws if it cannot read /proc. The agent host must continue, without the result.
+template <class Read>
+auto or_nothing(const Read& read) -> decltype(read()) {
+  try {
+    return read();
+  } catch (const std::system_error&) {
+    return {};
+  }
+}
 
 }  // namespace
 
-std::optional<ProcessEntry> parse_process_stat(std::string_view text) {
-  const auto status = agent::detail::parse_status(text);
+std::optional<ProcessEntry> find_process(pid_t pid) {
+  const auto status = or_nothing([pid] { return agent::detail::status_of(pid); });
   if (!status) {
     return std::nullopt;
   }
@@ -37,11 +45,6 @@ std::optional<ProcessEntry> parse_process_stat(std::string_view text) {
                       .group = status->group};
 }
 
-std::optional<ProcessEntry> find_process(pid_t pid) {
-  const auto text = read_file("/proc/" + std::to_string(pid) + "/stat", kMaxStat);
-  return text ? parse_process_stat(*text) : std::nullopt;
-}
-
 std::optional<ProcessEntry> find_process(const ProcessId& id) {
   const auto found = find_process(id.pid);
   return found && found->id == id ? found : std::nullopt;
@@ -49,12 +52,8 @@ std::optional<ProcessEntry> find_process(const ProcessId& id) {
 
 std::vector<ProcessEntry> living_processes() {
   std::vector<ProcessEntry> living;
-  std::error_code failure;
-  for (std::filesystem::directory_iterator item("/proc", failure), end; !failure && item != end;
-       item.increment(failure)) {
-    const auto pid = leading_number<pid_t>(item->path().filename().string());
-    const auto found = pid > 0 ? find_process(pid) : std::nullopt;
-    if (found && !found->is_zombie) {
+  for (const pid_t pid : or_nothing(agent::detail::all_pids)) {
+    if (const auto found = find_process(pid); found && !found->is_zombie) {
       living.push_back(*found);
     }
   }
@@ -105,9 +104,7 @@ std::optional<ProcessId> process_of_pid_file(const std::string& path) {
       ::read(file.get(), bytes.data(), bytes.size() - 1) <= 0) {
     return std::nullopt;
   }
-  std::string_view text(bytes.data());
-  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-  const auto pid = leading_number<pid_t>(text);
+  const auto pid = leading_number<pid_t>(trimmed_start(bytes.data(), " \t"));
   const auto found = pid > 1 ? find_process(pid) : std::nullopt;
   return found && !found->is_zombie ? std::optional(found->id) : std::nullopt;
 }

@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/unique_fd.h"
@@ -27,9 +26,6 @@ struct ProcessEntry {
   bool is_zombie = false;
   pid_t group = 0;
 };
-
-/// Parses /proc/PID/stat. Nothing if the text is malformed.
-std::optional<ProcessEntry> parse_process_stat(std::string_view text);
 
 /// Nothing if the process does not exist. All functions below read /proc; any thread may call them.
 std::optional<ProcessEntry> find_process(pid_t pid);

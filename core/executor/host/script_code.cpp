@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host/script_code.h"
 
-#include <algorithm>
-
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/script_traits.h"
+#include "core/base/text.h"
 #include "core/base/words.h"
 #include "core/executor/host/digest.h"
 #include "ocf-compat/fence_agent.h"
@@ -59,7 +58,7 @@ std::optional<ScriptCode> read_script_code(const ocf::Installation& installation
     const std::string content = read_file(code.files[i], kMaxScriptSize).value_or("");
     for (std::string_view rest = content; !rest.empty();) {
       std::string_view line = take_until(rest, '\n');
-      line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+      line = trimmed_start(line, " \t");
       if (is_ignored(line)) {
         continue;
       }

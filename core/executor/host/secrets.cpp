@@ -6,6 +6,7 @@
 
 #include "core/base/read_file.h"
 #include "core/base/secrets.h"
+#include "core/base/text.h"
 
 namespace mainstay::executor::host {
 namespace {
@@ -39,8 +40,7 @@ executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame, const Action
     }
     Result<std::string> secret = read_secret_file(directory_, owner_of(frame), name);
     if (secret) {
-      secret->erase(secret->find_last_not_of(" \t\r\n") + 1);
-      value = std::move(*secret);
+      value = trimmed_end(*secret, " \t\r\n");
       frame.secrets.push_back(value);
     } else if (frame.action != "stop") {
       executor::EndedFrame ended;

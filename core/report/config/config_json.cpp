@@ -10,6 +10,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/json.h"
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
@@ -203,11 +204,8 @@ const char* name_of(RuleState state) {
 }
 
 OrderedJson expression_json(const pugi::xml_node& part, LocalTime now) {
-  std::string type = part.name();
-  const bool is_rule = type == "rule";
-  std::transform(type.begin(), type.end(), type.begin(), [](char c) {
-    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  });
+  const std::string type = upper_case(part.name());
+  const bool is_rule = type == "RULE";
   OrderedJson inner = OrderedJson::array();
   for (const pugi::xml_node each : part.children()) {
     if (is_rule) {

@@ -8,6 +8,7 @@
 
 #include "core/agent/mainstay_agent_program.h"
 #include "core/base/process.h"
+#include "core/base/text.h"
 
 namespace mainstay::process {
 namespace {
@@ -17,9 +18,7 @@ using Clock = std::chrono::steady_clock;
 constexpr std::size_t kMostErrors = 4096;
 
 std::string on_one_line(std::string text) {
-  while (!text.empty() && std::string_view("\n\r\t ").find(text.back()) != std::string::npos) {
-    text.pop_back();
-  }
+  text.resize(trimmed_end(text).size());
   std::replace(text.begin(), text.end(), '\n', ' ');
   return text;
 }

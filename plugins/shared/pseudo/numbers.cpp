@@ -2,9 +2,8 @@
 #include "plugins/shared/pseudo/numbers.h"
 
 #include <algorithm>
-#include <array>
-#include <utility>
 
+#include "core/agent/mainstay_agent_values.h"
 #include "core/base/number.h"
 
 namespace mainstay::pseudo {
@@ -16,22 +15,10 @@ std::optional<long> read_number(std::string_view text) {
 }
 
 std::optional<std::chrono::milliseconds> read_interval(std::string_view text) {
-  constexpr std::array<std::pair<std::string_view, long>, 8> kUnits = {{{"", 1000},
-                                                                        {"s", 1000},
-                                                                        {"sec", 1000},
-                                                                        {"ms", 1},
-                                                                        {"msec", 1},
-                                                                        {"m", 60'000},
-                                                                        {"min", 60'000},
-                                                                        {"h", 3'600'000}}};
   const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
   const auto number = read_number(text.substr(0, digits));
-  for (const auto& [unit, length] : kUnits) {
-    if (number && text.substr(digits) == unit) {
-      return std::chrono::milliseconds(*number * length);
-    }
-  }
-  return std::nullopt;
+  const auto unit = agent::detail::time_unit(text.substr(digits));
+  return number && unit ? std::optional(*number * *unit) : std::nullopt;
 }
 
 }  // namespace mainstay::pseudo
