@@ -71,9 +71,9 @@ std::string cannot_promote(const std::string& agent, const std::string& resource
 }
 
 Result<std::string> clone_id(const cib::Document& cib, const std::string& resource,
-                             const std::string& wanted) {
+                             const std::string& wanted, bool is_master) {
   if (wanted.empty()) {
-    return free_id(cib, resource + "-clone");
+    return free_id(cib, resource + (is_master ? "-master" : "-clone"));
   }
   if (auto usable = check_id(wanted, "clone name"); !usable) {
     return usable.error();
@@ -139,7 +139,7 @@ Result<CibChange> clone_resource(const cib::Document& cib, const CloneArguments&
     return fail(Errc::invalid_input, "No need to clone stonith resource '" + arguments.resource +
                                          "', any node can use a stonith resource");
   }
-  const auto id = clone_id(cib, arguments.resource, arguments.clone_id);
+  const auto id = clone_id(cib, arguments.resource, arguments.clone_id, arguments.is_master);
   if (!id) {
     return id.error();
   }

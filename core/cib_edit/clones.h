@@ -13,8 +13,9 @@ namespace mainstay::cib_edit {
 
 struct CloneArguments {
   std::string resource;
-  std::string clone_id;  ///< empty: RESOURCE-clone
+  std::string clone_id;  ///< empty: see clone_id()
   bool promotable = false;
+  bool is_master = false;
   Options meta;
 };
 
@@ -24,9 +25,10 @@ Result<CloneArguments> parse_clone(const Strings& words, bool promotable);
 /// The error for a promotable clone of an agent that has no action "promote".
 std::string cannot_promote(const std::string& agent, const std::string& resource);
 
-/// The id of a new clone: `wanted`, or RESOURCE-clone if that is empty.
+/// The id of a new clone: `wanted`, or RESOURCE-clone if that is empty. The keyword "master" of
+/// pcs 0.9 gives RESOURCE-master instead.
 Result<std::string> clone_id(const cib::Document& cib, const std::string& resource,
-                             const std::string& wanted);
+                             const std::string& wanted, bool is_master);
 /// The clone, with a copy of what runs in it.
 void append_clone(pugi::xml_node parent, const std::string& id, const pugi::xml_node& content,
                   Options meta, bool promotable);

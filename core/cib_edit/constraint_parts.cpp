@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib_edit/constraint_parts.h"
 
-#include <algorithm>
 #include <string_view>
 
 #include <pugixml.hpp>
 
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
@@ -14,7 +14,9 @@ namespace mainstay::cib_edit {
 Status check_constrained(const cib::Document& cib, const std::string& id, bool force) {
   const pugi::xml_node resource = find_resource(cib, id);
   if (!resource) {
-    return fail(Errc::not_found, "Resource '" + id + "' does not exist");
+    return cib::is_one_of(find_by_id(cib, id).name(), {"tag", "template"})
+               ? Status(Done{})
+               : fail(Errc::not_found, "Resource '" + id + "' does not exist");
   }
   const pugi::xml_node outer = outermost(resource);
   if (!force && outer != resource && std::string_view(outer.name()) != "group") {
@@ -52,12 +54,28 @@ Status check_score(const std::string& score) {
                     "invalid score '" + score + "', use integer or INFINITY or -INFINITY");
 }
 
+Strings with_named_score(Strings options) {
+  for (std::string& word : options) {
+    if (check_score(word)) {
+      word.insert(0, "score=");
+    }
+  }
+  return options;
+}
+
+std::string kind_word(std::string_view word) {
+  for (const std::string_view kind : cib::words_of(cib::ValueKind::order_kind)) {
+    if (equal_ignoring_case(word, kind)) {
+      return std::string(kind);
+    }
+  }
+  return {};
+}
+
 std::string role_word(std::string_view word) {
   for (const std::string_view role :
        {"Started", "Stopped", "Promoted", "Unpromoted", "Master", "Slave"}) {
-    if (word.size() == role.size() &&
-        std::equal(word.begin(), word.end(), role.begin(),
-                   [](char a, char b) { return (a | 0x20) == (b | 0x20); })) {
+    if (equal_ignoring_case(word, role)) {
       return role == "Master" ? "Promoted" : role == "Slave" ? "Unpromoted" : std::string(role);
     }
   }

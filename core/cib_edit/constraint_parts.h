@@ -26,6 +26,11 @@ Result<std::string> chosen_id(const cib::Document& cib, const Options& options,
 
 Error unknown_option(const std::string& name, const std::string& known);
 Status check_score(const std::string& score);
+/// A bare score among the options, such as "INFINITY", becomes "score=INFINITY".
+Strings with_named_score(Strings options);
+
+/// The kind of an order constraint as the CIB spells it. Empty if the word is none.
+std::string kind_word(std::string_view word);
 
 /// "Promoted" of "master", "promoted", …; "" for what is no role.
 std::string role_word(std::string_view word);

@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
@@ -51,7 +52,8 @@ Result<Pair> split_pair(const cib::Document& cib, const Strings& args, const std
     pair.left.qualifier = args[0];
   }
   auto next = middle + 1;
-  if (is_qualifier(*next) && next + 1 != args.end() && (next + 1)->find('=') == std::string::npos) {
+  if (is_qualifier(*next) && next + 1 != args.end() && !next[1].contains('=') &&
+      !check_score(next[1])) {
     pair.right.qualifier = *next++;
   }
   pair.right.id = *next++;
@@ -112,11 +114,17 @@ Result<Options> order_options(Strings args) {
   // The older syntax.
   std::ranges::replace(args, std::string("symmetrical"), std::string("symmetrical=true"));
   std::ranges::replace(args, std::string("nonsymmetrical"), std::string("symmetrical=false"));
-  auto options = parse_options(args);
+  for (std::string& word : args) {
+    word.insert(0, kind_word(word).empty() ? "" : "kind=");
+  }
+  auto options = parse_options(with_named_score(std::move(args)));
   if (!options) {
     return options;
   }
-  for (const auto& [name, value] : *options) {
+  for (auto& [name, value] : *options) {
+    if (name == "kind" && !kind_word(value).empty()) {
+      value = kind_word(value);
+    }
     if (const Status fits = check_order_option(name, value); !fits) {
       return fits.error();
     }
@@ -213,8 +221,14 @@ Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool 
 }
 
 Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, bool force) {
+  Strings words = args;
+  // pcs 0.9 accepts two resources without "with".
+  if (words.size() > 1 && !std::ranges::contains(words, "with") && find_resource(cib, words[0]) &&
+      find_resource(cib, words[1])) {
+    words.emplace(words.begin() + 1, "with");
+  }
   auto pair = split_pair(
-      cib, args, "with",
+      cib, words, "with",
       "invalid colocation constraint. Usage: constraint colocation add [ROLE] "
       "RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]. The score -INFINITY keeps them apart",
       is_role, force);
@@ -227,7 +241,7 @@ Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, 
     score = rest[0];
     rest.erase(rest.begin());
   }
-  auto options = parse_options(rest);
+  auto options = parse_options(with_named_score(std::move(rest)));
   if (!options) {
     return options.error();
   }
@@ -292,21 +306,27 @@ Result<CibChange> add_ticket(const cib::Document& cib, const Strings& args, bool
                 "[loss-policy=fence|stop|freeze|demote] [id=ID]");
   }
   const std::string& resource = *(first_option - 1);
-  const std::string role = named == 3 ? role_word(args[1]) : "";
   if (const Status fits = check_constrained(cib, resource, force); !fits) {
     return fits.error();
   }
-  const auto options = parse_options(Strings(first_option, args.end()));
+  auto options = parse_options(Strings(first_option, args.end()));
   if (!options) {
     return options.error();
   }
+  const auto option = options->extract("rsc-role");
+  const std::string given = named == 3 ? args[1] : option ? option.mapped() : "";
+  if (const Status fits = check_colocation_option("rsc-role", given); !given.empty() && !fits) {
+    return fits.error();
+  }
+  const std::string role = role_word(given);
   Attributes attributes = {{"ticket", args[0]}, {"rsc", resource}};
   if (!role.empty()) {
     attributes.emplace_back("rsc-role", role);
   }
   for (const auto& [name, value] : *options) {
-    if (name == "loss-policy" && cib::is_one_of(value, {"fence", "stop", "freeze", "demote"})) {
-      attributes.emplace_back(name, value);
+    if (name == "loss-policy" &&
+        cib::is_one_of(lower_case(value), {"fence", "stop", "freeze", "demote"})) {
+      attributes.emplace_back(name, lower_case(value));
     } else if (name != "id") {
       return name == "loss-policy"
                  ? fail(Errc::invalid_input, "'" + value +

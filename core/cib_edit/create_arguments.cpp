@@ -7,6 +7,7 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/create_resource.h"
+#include "core/cib_edit/mistakes.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -80,15 +81,31 @@ Status read_into(Options& target, const Strings& words) {
 
 Status read_clone_meta(CreateArguments& arguments, const Strings& words) {
   Status read = read_into(arguments.clone_meta, words);
-  return read && arguments.promotable && arguments.clone_meta.contains("promotable")
+  const auto given = arguments.clone_meta.find("promotable");
+  return read && arguments.promotable && given != arguments.clone_meta.end() &&
+                 cib::parse_boolean(given->second) != true
              ? fail(Errc::invalid_input,
                     "you cannot specify both promotable option and promotable keyword")
              : read;
 }
 
-Status read_clone(CreateArguments& arguments, Strings words, bool promotable) {
+/// pcs 0.11 gives a "meta" after "clone" to the primitive, on which the options of clones have no
+/// effect.
+Status read_meta(CreateArguments& arguments, const Strings& words) {
+  Strings of_primitive;
+  Strings of_clone;
+  for (const std::string& word : words) {
+    const bool moves = arguments.clone && is_only_for_clones(word.substr(0, word.find('=')));
+    (moves ? of_clone : of_primitive).push_back(word);
+  }
+  const Status read = read_into(arguments.meta, of_primitive);
+  return read ? read_clone_meta(arguments, of_clone) : read;
+}
+
+Status read_clone(CreateArguments& arguments, const std::string& keyword, Strings words) {
   arguments.clone = true;
-  arguments.promotable = promotable;
+  arguments.promotable = keyword != "clone";
+  arguments.is_master = keyword == "master";
   if (!words.empty() && !words[0].contains('=')) {
     arguments.clone_id = words[0];
     words.erase(words.begin());
@@ -131,7 +148,7 @@ Status read_part(CreateArguments& arguments, const std::string& keyword, const S
     return read_operations(words, arguments.operations);
   }
   if (keyword == "meta") {
-    return read_into(arguments.meta, words);
+    return read_meta(arguments, words);
   }
   if (keyword == "bundle") {
     if (words.size() != 1) {
@@ -140,7 +157,7 @@ Status read_part(CreateArguments& arguments, const std::string& keyword, const S
     arguments.bundle = words[0];
     return Done{};
   }
-  return read_clone(arguments, words, keyword != "clone");
+  return read_clone(arguments, keyword, words);
 }
 
 }  // namespace

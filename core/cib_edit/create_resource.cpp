@@ -331,7 +331,7 @@ Result<cib::Edit> creation(const cib::Document& cib, const CreateArguments& argu
     }
   }
   if (arguments.clone) {
-    const auto id = clone_id(cib, arguments.id, arguments.clone_id);
+    const auto id = clone_id(cib, arguments.id, arguments.clone_id, arguments.is_master);
     if (!id) {
       return id.error();
     }

@@ -25,7 +25,8 @@ struct CreateArguments {
   Options meta;
   bool clone = false;
   bool promotable = false;
-  std::string clone_id;  ///< empty: ID-clone
+  bool is_master = false;  ///< the keyword of pcs 0.9 made it promotable
+  std::string clone_id;    ///< empty: ID-clone, or ID-master
   Options clone_meta;
   std::string group;
   std::string bundle;
@@ -37,8 +38,8 @@ struct CreateArguments {
 };
 
 /// The words after "create": ID AGENT [k=v…] [op NAME k=v…]… [meta k=v…] [clone [ID] k=v… | bundle
-/// ID]. With `future`, as with pcs's --future, "group ID [before|after ID]" is accepted, and a
-/// "meta" after "clone" belongs to the clone.
+/// ID]. The options of clones in a "meta" after "clone" belong to the clone. With `future`, as with
+/// pcs's --future, all of that "meta" does, and "group ID [before|after ID]" is accepted.
 Result<CreateArguments> parse_create(const Strings& words, bool future = false);
 
 /// `metadata` is nothing when the agent could not be described and --force was given.

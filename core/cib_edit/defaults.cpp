@@ -64,11 +64,16 @@ Result<CibChange> set_defaults(const cib::Document& cib, const std::string& sect
   return change;
 }
 
+RuleSubjects subjects_of_defaults(const std::string& section_name) {
+  const bool of_operations = section_name == "op_defaults";
+  return {.nodes = of_operations, .agents = true, .operations = of_operations};
+}
+
 Result<CibChange> create_default_set(const cib::Document& cib, const std::string& section_name,
                                      const Strings& args) {
   const auto rule_word = std::find(args.begin(), args.end(), "rule");
   const auto meta_word = std::find(args.begin(), rule_word, "meta");
-  const auto own = parse_options(Strings(args.begin(), meta_word));
+  const auto own = parse_options(with_named_score(Strings(args.begin(), meta_word)));
   const auto values =
       parse_options(meta_word == rule_word ? Strings() : Strings(meta_word + 1, rule_word));
   for (const auto* options : {&own, &values}) {
@@ -96,10 +101,8 @@ Result<CibChange> create_default_set(const cib::Document& cib, const std::string
   FreshIds ids(cib);
   ids.next(*id);
   if (rule_word != args.end()) {
-    const auto rule = parse_rule(Strings(rule_word + 1, args.end()),
-                                 {.nodes = section_name == "op_defaults",
-                                  .agents = true,
-                                  .operations = section_name == "op_defaults"});
+    const auto rule =
+        parse_rule(Strings(rule_word + 1, args.end()), subjects_of_defaults(section_name));
     if (!rule) {
       return rule.error();
     }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/cib_edit/cib_change.h"
+#include "core/cib_edit/rule.h"
 
 namespace mainstay::cib_edit {
 
@@ -19,5 +20,8 @@ Result<CibChange> update_default_set(const cib::Document& cib, const std::string
                                      const Strings& args);
 Result<CibChange> delete_default_sets(const cib::Document& cib, const std::string& section,
                                       const Strings& ids);
+
+/// The expressions that the rule of a set in this section may have.
+RuleSubjects subjects_of_defaults(const std::string& section_name);
 
 }  // namespace mainstay::cib_edit

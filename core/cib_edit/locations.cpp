@@ -88,6 +88,11 @@ RuleOptions split_rule(const Strings& args, std::initializer_list<std::string_vi
   RuleOptions split;
   auto word = args.begin();
   for (; word != args.end(); ++word) {
+    // A number is a score unless it is the name of a node attribute.
+    if (check_score(*word) && !parse_rule({word, args.end()}, {.nodes = true})) {
+      split.options["score"] = *word;
+      continue;
+    }
     const std::size_t equals = word->find('=');
     if (equals == std::string::npos || !std::ranges::contains(known, word->substr(0, equals))) {
       break;
@@ -113,9 +118,9 @@ Status put_rule(const cib::Document& cib, pugi::xml_node constraint, const RuleO
     return fits;
   }
   const std::string role = value_of("role").empty() ? "" : role_word(value_of("role"));
-  if (!value_of("role").empty() && role != "Promoted" && role != "Unpromoted") {
+  if (!value_of("role").empty() && role.empty()) {
     return fail(Errc::invalid_input,
-                "invalid role '" + value_of("role") + "', use Promoted or Unpromoted");
+                "invalid role '" + value_of("role") + "', use Started, Promoted or Unpromoted");
   }
   auto rule = parse_rule(request.expression, {.nodes = true});
   if (!rule) {
@@ -174,7 +179,7 @@ Result<CibChange> add_location(const cib::Document& cib, const Strings& args, bo
     if (args[1] == "avoids" && score[0] == '-') {
       score.erase(0, 1);
     } else if (args[1] == "avoids") {
-      score.insert(0, 1, '-');
+      score.replace(0, score[0] == '+' ? 1 : 0, "-");
     }
     replace_location(change, cib, *subject, node,
                      as_id(formatted("location-{}-{}-{}", subject->value, node, score)), score, {});
@@ -193,7 +198,8 @@ Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& 
   if (!subject) {
     return subject.error();
   }
-  auto options = parse_options(Strings(args.begin() + (has_bare_score ? 4 : 3), args.end()));
+  auto options =
+      parse_options(with_named_score({args.begin() + (has_bare_score ? 4 : 3), args.end()}));
   if (!options) {
     return options.error();
   }

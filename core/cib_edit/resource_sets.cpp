@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
@@ -22,6 +23,46 @@ struct Set {
   Strings resources;
   Options options;
 };
+
+/// The value as the CIB spells it. Empty if it is invalid.
+std::string normalized_value(const std::string& name, const std::string& value) {
+  const auto if_valid = [&value](bool is_valid) { return is_valid ? value : ""; };
+  if (name == "role") {
+    return role_word(value);
+  }
+  if (name == "kind") {
+    return kind_word(value);
+  }
+  if (name == "loss-policy") {
+    const std::string policy = lower_case(value);
+    return cib::is_one_of(policy, {"fence", "stop", "freeze", "demote"}) ? policy : "";
+  }
+  if (name == "ordering") {
+    return if_valid(cib::is_one_of(value, {"group", "listed"}));
+  }
+  if (cib::is_one_of(name, {"influence", "require-all", "sequential", "symmetrical"})) {
+    return if_valid(fits(ValueKind::boolean, value));
+  }
+  return if_valid(name != "action" || fits(ValueKind::order_action, value));
+}
+
+/// For the options of a set or of a whole constraint.
+Status normalize_options(Options& options, const Strings& known) {
+  for (auto& [name, value] : options) {
+    if (!std::ranges::contains(known, name)) {
+      return unknown_option(name, quoted_list(known));
+    }
+    if (Status score = check_score(value); name == "score" && !score) {
+      return score;
+    }
+    std::string normalized = normalized_value(name, value);
+    if (normalized.empty()) {
+      return fail(Errc::invalid_input, formatted("'{}' is not a valid {} value", value, name));
+    }
+    value = std::move(normalized);
+  }
+  return Done{};
+}
 
 Result<Set> read_set(const cib::Document& cib, const Strings& args, bool force) {
   Set set;
@@ -43,42 +84,23 @@ Result<Set> read_set(const cib::Document& cib, const Strings& args, bool force) 
   if (!read) {
     return read.error();
   }
-  for (auto& [name, value] : *read) {
-    if (name == "role" && !role_word(value).empty()) {
-      value = role_word(value);
-    } else if (name != "role" && name != "action" && name != "sequential" &&
-               name != "require-all") {
-      return unknown_option(name, "'action', 'require-all', 'role', 'sequential'");
-    } else if (!fits(name == "role"     ? ValueKind::role
-                     : name == "action" ? ValueKind::order_action
-                                        : ValueKind::boolean,
-                     value)) {
-      return fail(Errc::invalid_input, formatted("'{}' is not a valid {} value", value, name));
-    }
+  if (const Status valid = normalize_options(
+          *read, {"action", "kind", "ordering", "require-all", "role", "score", "sequential"});
+      !valid) {
+    return valid.error();
   }
   set.options = std::move(*read);
   return set;
 }
 
 /// Of a whole constraint.
-Status check_set_options(std::string_view tag, const Options& options) {
-  const std::string known = tag == "rsc_order"        ? "'id', 'kind', 'symmetrical'"
-                            : tag == "rsc_colocation" ? "'id', 'influence', 'score'"
-                                                      : "'id', 'loss-policy', 'ticket'";
-  for (const auto& [name, value] : options) {
-    if (!known.contains("'" + name + "'")) {
-      return unknown_option(name, known);
-    }
-    if ((name == "kind" && !fits(ValueKind::order_kind, value)) ||
-        (cib::is_one_of(name, {"symmetrical", "influence"}) && !fits(ValueKind::boolean, value)) ||
-        (name == "loss-policy" && !cib::is_one_of(value, {"fence", "stop", "freeze", "demote"}))) {
-      return fail(Errc::invalid_input, formatted("'{}' is not a valid {} value", value, name));
-    }
-    if (name == "score") {
-      if (Status score = check_score(value); !score) {
-        return score;
-      }
-    }
+Status normalize_set_options(std::string_view tag, Options& options) {
+  const Strings known =
+      tag == "rsc_order"        ? Strings{"id", "kind", "require-all", "score", "symmetrical"}
+      : tag == "rsc_colocation" ? Strings{"id", "influence", "node-attribute", "score"}
+                                : Strings{"id", "loss-policy", "ticket"};
+  if (Status valid = normalize_options(options, known); !valid) {
+    return valid;
   }
   return tag == "rsc_ticket" && !options.contains("ticket")
              ? fail(Errc::invalid_input, "required option 'ticket' is missing")
@@ -125,11 +147,12 @@ Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, c
     }
     word = next + 1;
   }
-  auto options = parse_options(end == args.end() ? Strings() : Strings(end + 1, args.end()));
+  auto options =
+      parse_options(end == args.end() ? Strings() : with_named_score({end + 1, args.end()}));
   if (!options) {
     return options.error();
   }
-  if (const Status fitting = check_set_options(tag, *options); !fitting) {
+  if (const Status fitting = normalize_set_options(tag, *options); !fitting) {
     return fitting.error();
   }
   const auto id = chosen_id(cib, *options, id_for_sets(tag, sets));

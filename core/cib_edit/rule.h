@@ -41,4 +41,8 @@ void append_rule(pugi::xml_node parent, const Rule& rule, const std::string& id,
 std::string rule_text(const pugi::xml_node& rule);
 std::string expression_text(const pugi::xml_node& part);
 
+/// Whether parse_rule() makes an equivalent rule from rule_text(). The syntax lacks some features
+/// of the XML, such as value-source and id-ref.
+bool survives_as_text(const pugi::xml_node& rule, const RuleSubjects& subjects);
+
 }  // namespace mainstay::cib_edit

@@ -7,6 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/base/nearest_word.h"
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
 namespace mainstay::cli {
@@ -48,6 +49,15 @@ std::string kind_of_resource(const std::string& id, const pugi::xml_node& resour
     return formatted("{}. To undo the cloning, run: mainstay resource unclone {}", kind, id);
   }
   return formatted("{}. To see its configuration, run: mainstay resource config {}", kind, id);
+}
+
+/// The ID of the clone of "db" for "db-clone" or "db-master". Empty for other words.
+std::string clone_meant_by(const std::string& word, const cib::Document& cib) {
+  const bool has_suffix = word.ends_with("-clone") || word.ends_with("-master");
+  const pugi::xml_node parent =
+      cib_edit::find_resource(cib, word.substr(0, word.rfind('-'))).parent();
+  return has_suffix && cib::is_one_of(parent.name(), {"clone", "master"}) ? cib_edit::id_of(parent)
+                                                                          : "";
 }
 
 }  // namespace
@@ -100,6 +110,9 @@ std::string name_suggestion(const Strings& missing, const cib::Document& cib,
     const auto is_named = [&](const pugi::xml_node& node) { return cib_edit::id_of(node) == word; };
     if (const pugi::xml_node other = cib.root().child("configuration").find_node(is_named)) {
       return kind_of_id(word, other);
+    }
+    if (const std::string clone = clone_meant_by(word, cib); !clone.empty()) {
+      return "Did you mean '" + clone + "'?";
     }
     if (const std::string nearest = nearest_word(word, known); !nearest.empty()) {
       return "Did you mean '" + nearest + "'?";

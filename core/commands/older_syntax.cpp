@@ -198,9 +198,9 @@ Strings::const_iterator take_option(SortedArguments& sorted, CommandList chosen,
   return last;
 }
 
-/// With --master, pcs 0.9 gave the values after "meta" to the clone. The primitive inherits the
-/// others from it, so only the clone's own options must move.
-void move_clone_options(Strings& words) {
+/// With --master or --clone, pcs 0.9 gave the values after "meta" to the clone. The primitive
+/// inherits the others from it, so only the clone's own options must move.
+void move_clone_options(Strings& words, const std::string& keyword) {
   Strings kept;
   Strings moved;
   bool is_meta = false;
@@ -209,8 +209,8 @@ void move_clone_options(Strings& words) {
     const bool moves = is_meta && cib_edit::is_only_for_clones(std::string(name_of_option(word)));
     (moves ? moved : kept).push_back(std::move(word));
   }
-  // The ID of the resource may also be "master".
-  const auto after_keyword = std::find(kept.rbegin(), kept.rend(), "master").base();
+  // The ID of the resource may be the same word.
+  const auto after_keyword = std::find(kept.rbegin(), kept.rend(), keyword).base();
   kept.insert(std::find_if(after_keyword, kept.end(),
                            [](const std::string& word) {
                              return cib::is_one_of(word, {"meta", "op"});
@@ -224,7 +224,7 @@ SortedArguments sort_arguments(const Strings& typed) {
   CommandList chosen = commands();
   CommandList below = chosen;
   bool options_ended = false;
-  bool is_master = false;
+  std::string clone_keyword;
   const auto add_word = [&](const std::string& word) {
     sorted.words.push_back(word.size() > 1 && word[0] == '-' ? kShield + word : word);
     const auto named =
@@ -239,14 +239,14 @@ SortedArguments sort_arguments(const Strings& typed) {
       options_ended = true;
     } else if (cib::is_one_of(*argument, {"--clone", "--master"}) &&
                begins(sorted.words, "resource create")) {
-      add_word(argument->substr(2));
-      is_master = is_master || *argument == "--master";
+      clone_keyword = argument->substr(2);
+      add_word(clone_keyword);
     } else {
       argument = take_option(sorted, chosen, argument, typed.end());
     }
   }
-  if (is_master) {
-    move_clone_options(sorted.words);
+  if (!clone_keyword.empty()) {
+    move_clone_options(sorted.words, clone_keyword);
   }
   return sorted;
 }

@@ -198,12 +198,19 @@ int run(const Choice& choice) {
   if (!answer && is_usage_error(answer.error())) {
     return print_usage_error(answer.error().context);
   }
-  if (!(answer && std::holds_alternative<CibChange>(*answer)) && choice.command->needs_cib &&
-      is_blank_file(invocation.cib_file)) {
-    return print_error(read_cib_file(invocation.cib_file).error());  // Only a change begins one.
+  if (!snapshot) {
+    return print_error(snapshot.error());
   }
-  if (!snapshot || !answer) {
-    return print_error(snapshot ? answer.error() : snapshot.error());
+  const bool is_new_file = choice.command->needs_cib && is_blank_file(invocation.cib_file);
+  if (!answer) {
+    const int code = print_error(answer.error());
+    if (is_new_file && answer.error().code == Errc::not_found) {
+      print_notice(formatted("The file {} is missing or empty", invocation.cib_file));
+    }
+    return code;
+  }
+  if (is_new_file && !std::holds_alternative<CibChange>(*answer)) {
+    return print_error(read_cib_file(invocation.cib_file).error());  // Only a change begins one.
   }
   if (const auto* const text = std::get_if<std::string>(&*answer)) {
     print(*text);

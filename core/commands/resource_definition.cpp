@@ -193,8 +193,7 @@ int update_resource(const Invocation& invocation) {
                  }));
 }
 
-int make_clone(const Invocation& invocation, const Strings& args, bool promotable) {
-  const auto arguments = cib_edit::parse_clone(args, promotable);
+int make_clone(const Invocation& invocation, const Result<cib_edit::CloneArguments>& arguments) {
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
@@ -203,7 +202,7 @@ int make_clone(const Invocation& invocation, const Strings& args, bool promotabl
     return print_error(snapshot.error());
   }
   const std::string& id = arguments->resource;
-  const Strings problems = promotable || is_true(arguments->meta, "promotable")
+  const Strings problems = arguments->promotable || is_true(arguments->meta, "promotable")
                                ? promotion_problems(invocation, snapshot->cib, id)
                                : Strings();
   const bool none_promotes =
@@ -218,10 +217,10 @@ int make_clone(const Invocation& invocation, const Strings& args, bool promotabl
 }
 
 int clone(const Invocation& invocation) {
-  return make_clone(invocation, invocation.args, false);
+  return make_clone(invocation, cib_edit::parse_clone(invocation.args, false));
 }
 int promotable(const Invocation& invocation) {
-  return make_clone(invocation, invocation.args, true);
+  return make_clone(invocation, cib_edit::parse_clone(invocation.args, true));
 }
 
 /// The older word, behind which a clone's id stood first: "master ms_db db master-max=1".
@@ -230,7 +229,11 @@ int master(const Invocation& invocation) {
   if (args.size() > 1 && !args[1].contains('=')) {
     std::swap(args[0], args[1]);
   }
-  return make_clone(invocation, args, true);
+  auto arguments = cib_edit::parse_clone(args, true);
+  if (arguments) {
+    arguments->is_master = true;
+  }
+  return make_clone(invocation, arguments);
 }
 
 int latency(const Invocation& invocation) {
@@ -259,8 +262,9 @@ constexpr auto kCreateOptions = std::to_array<OptionSpec>({
     kNoDefaultOps,
     kAgentValidation,
     {"--future",
-     "Accept 'group ID [before|after ID]' instead of --group, and apply a 'meta' after 'clone' or "
-     "'promotable' to the clone",
+     "Accept 'group ID [before|after ID]' instead of --group, and apply all of a 'meta' after "
+     "'clone' "
+     "or 'promotable' to the clone",
      OptionSpec::Kind::flag},
 });
 
@@ -345,7 +349,8 @@ constexpr auto kCloneCommands = command_table({
      .options = kCloneOptions,
      .can_wait = true},
     {.names = "master",
-     .text = "Create a promotable clone (older form of 'resource promotable')",
+     .text = "Create a promotable clone (older form of 'resource promotable')\n"
+             "The default CLONE-ID is RESOURCE-master, as in pcs 0.9.",
      .args = "[CLONE-ID] RESOURCE|GROUP [NAME=VALUE]…",
      .example = "mainstay resource master db-clone db",
      .run = remote_with_dry_run(master),

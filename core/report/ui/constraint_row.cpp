@@ -112,29 +112,6 @@ Strings constraint_options(const pugi::xml_node& constraint, std::string_view ty
   return options;
 }
 
-Json expression_values(const pugi::xml_node& rule) {
-  Json values = Json::array();
-  for (const pugi::xml_node part : rule.children()) {
-    const bool is_rule = std::string_view(part.name()) == "rule";
-    values.push_back(is_rule ? Json() : attribute_values(part));
-    values.push_back(expression_values(part));
-  }
-  return values;
-}
-
-/// Whether the rule's text describes all of its expressions.
-bool survives_as_text(const pugi::xml_node& rule) {
-  const auto parsed = cib_edit::parse_rule({cib_edit::rule_text(rule)}, {.nodes = true});
-  if (!parsed) {
-    return false;
-  }
-  const cib::Document empty;
-  cib_edit::FreshIds ids(empty);
-  pugi::xml_document scratch;
-  cib_edit::append_rule(scratch.root(), *parsed, "rule", {}, ids);
-  return expression_values(scratch.first_child()) == expression_values(rule);
-}
-
 }  // namespace
 
 Json constraint_row(const pugi::xml_node& constraint, LocalTime now) {
@@ -163,7 +140,8 @@ Json constraint_row(const pugi::xml_node& constraint, LocalTime now) {
     values["rule"] = cib_edit::rule_text(rule);
   }
   const bool is_complete =
-      !constraint.child("lifetime") && (!rule || (is_only_rule && survives_as_text(rule)));
+      !constraint.child("lifetime") &&
+      (!rule || (is_only_rule && cib_edit::survives_as_text(rule, {.nodes = true})));
   return {{"id", cib_edit::id_of(constraint)},
           {"type", type},
           {"text", constraint_sentence(constraint, type, sets)},
