@@ -13,6 +13,7 @@
 #include "core/corosync_conf/conf_device.h"
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/corosync_options.h"
+#include "core/report/shell_word.h"
 
 namespace mainstay::cli {
 namespace {
@@ -76,7 +77,7 @@ const char* kind_of_address(const std::string& address) {
 std::string pairs_of(const Options& options) {
   std::string text;
   for (const auto& [name, value] : options) {
-    text += formatted(" {}={}", name, value);
+    text += " " + report::typed(formatted("{}={}", name, value));
   }
   return text;
 }
@@ -177,11 +178,11 @@ std::string corosync_json(const ConfSection& conf) {
 
 std::string corosync_command(const ConfSection& conf) {
   const char* const next = " \\\n  ";
-  std::string text = "mainstay cluster setup " + totem_value(conf, "cluster_name");
+  std::string text = "mainstay cluster setup " + report::typed(totem_value(conf, "cluster_name"));
   for (const Node& node : shown_nodes(conf)) {
-    text += next + node.name;
+    text += next + report::typed(node.name);
     for (const auto& each : node.addresses) {
-      text += " addr=" + each.second;
+      text += " " + report::typed("addr=" + each.second);
     }
   }
   text += formatted("{}transport {}", next, transport_of(conf));

@@ -2,7 +2,6 @@
 #include "core/report/config/constraint_commands.h"
 
 #include <algorithm>
-#include <array>
 
 #include <pugixml.hpp>
 
@@ -14,20 +13,36 @@
 namespace mainstay::report {
 namespace {
 
-constexpr std::array<std::string_view, 6> kUnspoken = {
-    "rsc-instance", "with-rsc-instance", "first-instance", "then-instance", "ordering", "lifetime"};
+/// The part of a location constraint that no command accepts. Empty if there is none.
+std::string unspoken_of_location(const pugi::xml_node& constraint) {
+  if (constraint.attribute("role") || constraint.child("resource_set")) {
+    return constraint.attribute("role") ? "role" : "resource_set";
+  }
+  const auto rules = constraint.children("rule");
+  return std::ranges::all_of(rules,
+                             [](const pugi::xml_node& rule) {
+                               return cib_edit::survives_as_text(rule, {.nodes = true});
+                             })
+             ? ""
+             : "rule";
+}
 
 /// The part of the constraint that no command accepts. Empty if there is none.
 std::string unspoken_part(const pugi::xml_node& constraint) {
-  const auto is_unspoken = [](std::string_view name) {
-    return !name.empty() && std::ranges::contains(kUnspoken, name);
-  };
-  if (const auto found = constraint.find_attribute(
-          [&](const pugi::xml_attribute& attribute) { return is_unspoken(attribute.name()); })) {
-    return found.name();
+  for (const pugi::xml_attribute attribute : constraint.attributes()) {
+    if (std::string_view(attribute.name()).ends_with("-instance")) {
+      return attribute.name();
+    }
   }
-  return constraint.find_node([&](const pugi::xml_node& node) { return is_unspoken(node.name()); })
-      .name();
+  if (constraint.child("lifetime")) {
+    return "lifetime";
+  }
+  if (constraint.find_node(
+          [](const pugi::xml_node& node) { return !node.attribute("id-ref").empty(); })) {
+    return "id-ref";
+  }
+  return constraint.name() == std::string_view("rsc_location") ? unspoken_of_location(constraint)
+                                                               : "";
 }
 
 std::string named(const pugi::xml_node& constraint, const char* attribute) {
@@ -44,7 +59,7 @@ std::string location_commands(const pugi::xml_node& constraint) {
   const std::string discovery =
       typed_attributes(constraint, {"id", "rsc", "rsc-pattern", "node", "score", "role"});
   if (constraint.attribute("node")) {
-    return formatted("mainstay constraint location add {} {}{} {}{}\n", id, resource,
+    return formatted("mainstay constraint location add {} {}{} {}{} --force\n", id, resource,
                      named(constraint, "node"), constraint.attribute("score").as_string("INFINITY"),
                      discovery);
   }
@@ -52,10 +67,11 @@ std::string location_commands(const pugi::xml_node& constraint) {
   for (const pugi::xml_node rule : constraint.children("rule")) {
     const std::string own = typed_attributes(rule, {"boolean-op"});
     const std::string expression = typed(cib_edit::rule_text(rule));
-    text += text.empty()
-                ? formatted("mainstay constraint location {} rule constraint-id={}{}{} {}\n",
-                            resource, id, discovery, own, expression)
-                : formatted("mainstay constraint rule add {}{} {}\n", id, own, expression);
+    text +=
+        text.empty()
+            ? formatted("mainstay constraint location {} rule constraint-id={}{}{} {} --force\n",
+                        resource, id, discovery, own, expression)
+            : formatted("mainstay constraint rule add {}{} {}\n", id, own, expression);
   }
   return text;
 }
@@ -70,20 +86,15 @@ std::string set_command(const pugi::xml_node& constraint, std::string_view kind)
     }
     text += typed_attributes(set, {"id"});
   }
-  return text + " setoptions" + typed_attributes(constraint) + "\n";
+  return text + " setoptions" + typed_attributes(constraint) + " --force\n";
 }
 
+/// --force admits what a CIB may have: duplicates, unknown nodes, and resources inside clones.
 std::string constraint_command(const pugi::xml_node& constraint) {
   const std::string_view tag = constraint.name();
   const std::string_view kind = tag.substr(std::min(tag.find('_') + 1, tag.size()));
-  std::string unspoken = unspoken_part(constraint);
-  if (kind == "location" && unspoken.empty() &&
-      (constraint.attribute("role") || constraint.child("resource_set"))) {
-    unspoken = constraint.attribute("role") ? "role" : "resource_set";
-  }
-  if (!unspoken.empty()) {
-    return formatted("# cannot export constraint {} as a command: it uses '{}'\n",
-                     cib_edit::id_of(constraint), unspoken);
+  if (const std::string unspoken = unspoken_part(constraint); !unspoken.empty()) {
+    return omission("constraint " + cib_edit::id_of(constraint), unspoken);
   }
   if (kind == "location") {
     return location_commands(constraint);
@@ -93,17 +104,18 @@ std::string constraint_command(const pugi::xml_node& constraint) {
   }
   if (kind == "order") {
     return formatted(
-        "mainstay constraint order{}{} then{}{}{}\n", named(constraint, "first-action"),
+        "mainstay constraint order{}{} then{}{}{} --force\n", named(constraint, "first-action"),
         named(constraint, "first"), named(constraint, "then-action"), named(constraint, "then"),
         typed_attributes(constraint, {"first-action", "first", "then-action", "then"}));
   }
   if (kind == "colocation") {
     return formatted(
-        "mainstay constraint colocation add{}{} with{}{}{}\n", named(constraint, "rsc-role"),
-        named(constraint, "rsc"), named(constraint, "with-rsc-role"), named(constraint, "with-rsc"),
+        "mainstay constraint colocation add{}{} with{}{}{} --force\n",
+        named(constraint, "rsc-role"), named(constraint, "rsc"), named(constraint, "with-rsc-role"),
+        named(constraint, "with-rsc"),
         typed_attributes(constraint, {"rsc-role", "rsc", "with-rsc-role", "with-rsc"}));
   }
-  return formatted("mainstay constraint ticket add{}{}{}{}\n", named(constraint, "ticket"),
+  return formatted("mainstay constraint ticket add{}{}{}{} --force\n", named(constraint, "ticket"),
                    named(constraint, "rsc-role"), named(constraint, "rsc"),
                    typed_attributes(constraint, {"ticket", "rsc-role", "rsc"}));
 }

@@ -6,6 +6,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/printable.h"
 
 namespace mainstay::report {
 
@@ -29,6 +30,12 @@ std::string typed_pairs(const pugi::xml_node& owner, const char* set_tag) {
     }
   }
   return text;
+}
+
+std::string omission(const std::string& subject, std::string_view feature) {
+  return "# " +
+         printable(formatted("cannot export {} as a command: it uses '{}'", subject, feature)) +
+         "\n";
 }
 
 std::string typed_part(const std::string& keyword, const std::string& pairs) {

@@ -20,5 +20,13 @@ TEST(LocalTime, FollowsAChangeOfTheZone) {
   EXPECT_EXIT(exit_with_success_if_the_zone_follows(), testing::ExitedWithCode(0), "");
 }
 
+TEST(DateText, HasTheFormsOfPacemaker) {
+  using namespace std::chrono_literals;
+  const WallTime moment(1'767'225'600s);
+  EXPECT_EQ(date_text(moment, Zone::utc), "Thu Jan  1 00:00:00 2026");
+  EXPECT_EQ(iso_text({moment}), "2026-01-01 00:00:00Z");
+  EXPECT_EQ(iso_text({moment, -210min}), "2025-12-31 20:30:00 -03:30");
+}
+
 }  // namespace
 }  // namespace mainstay

@@ -56,6 +56,39 @@ TEST(Rule, SaysWhatIsWrong) {
   EXPECT_FALSE(parse_rule(args("pingd gt 0"), {.agents = true}));
 }
 
+TEST(Rule, HasTheGrammarOfPcs) {
+  for (const auto& [line, text] : std::vector<std::pair<std::string, std::string>>{
+           {"date-spec minutes=0-29 seconds=5", ""},
+           {"date-spec hours=18-24 monthdays=0-15 years=2030- weeks=-9 months=5-5", ""},
+           {"date in_range 2026-01-01 to duration days=3 minutes=1 seconds=30", ""},
+           {"date in_range 2026-01-01 to", ""},
+           {"date lt 2026-01-31 14:05:00 +01:00 or date gt 2027-01-01 00:00:00 Z", ""},
+           {"defined eq 1 and resource ne 2 and op lt 3 and date-spec gt 4 and defined eq", ""},
+           {"kind eq string and kind eq string and or Date gt 5",
+            "(kind eq string and kind eq string and) or Date gt 5"},
+           {"Rack EQ Integer 2 AND Not_Defined Cpu", "Rack eq integer 2 and not_defined Cpu"},
+           {"DATE IN_RANGE 2026-01-01 TO DURATION days=1",
+            "date in_range 2026-01-01 to duration days=1"},
+           {"Resource ::Dummy OR Op monitor Interval=5s",
+            "resource ::Dummy or op monitor interval=5s"},
+           {R"-((site eq "a (b)" or site eq "") and defined x)-", ""}}) {
+    EXPECT_EQ(reported(line), text.empty() ? line : text);
+  }
+  EXPECT_EQ(parse_rule({"a eq 1", "and", "b eq 2"}, {.nodes = true})->parts.size(), 2U);
+  EXPECT_EQ(parse_rule({"a", "eq", "1 and b eq 2"}, {.nodes = true})->parts.size(), 1U);
+}
+
+TEST(Rule, NamesTheInvalidPart) {
+  EXPECT_THAT(reported("date-spec days=1"), HasSubstr("'days' is not a part of 'date-spec'. Use"));
+  EXPECT_THAT(reported("date-spec hours=1 hour=2"), HasSubstr("'hour' is not a part"));
+  EXPECT_THAT(reported("date-spec minutes=60"), HasSubstr("invalid minutes '60'"));
+  EXPECT_THAT(reported("date-spec hours=22-6"), HasSubstr("invalid hours '22-6'"));
+  EXPECT_THAT(reported("date-spec hours=1 hours=2"), HasSubstr("'hours' is repeated"));
+  EXPECT_THAT(reported("a eq 1 and \"b eq 2"), HasSubstr("unexpected"));
+  EXPECT_THAT(parse_rule(args("op monitor"), {.nodes = true}).error().context,
+              HasSubstr("cannot use 'op' expressions"));
+}
+
 TEST(DefaultSets, HoldAtTheirTime) {
   auto cib = two_nodes();
   must_apply(cib, create_default_set(cib, "rsc_defaults",

@@ -43,6 +43,10 @@ TEST(CibFile, MayBeWhatAnEditorCallsUnicode) {
   EXPECT_EQ(*read("\xFF\xFE<\0?\0x\0m\0l\0?\0>\0<\0a\0\xFC\0\xAC\x20\x3D\xD8\x00\xDE>\0"s),
             "<a\u00FC\u20AC\U0001F600>");
   EXPECT_EQ(*read("\xFE\xFF\0<\0b"s), "<b");
+  EXPECT_EQ(*read("\xFE\xFF\0<\0b\n"s), "<b");
+  EXPECT_TRUE(read("\xFF\xFE\n\0\x3D\xD8>\0"s)
+                  .error()
+                  .context.contains(":2: the text is not valid UTF-16"));
 }
 
 TEST(CibFile, ThatIsDamagedIsAnError) {

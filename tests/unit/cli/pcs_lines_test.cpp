@@ -12,6 +12,7 @@
 #include "core/cib_edit/resources.h"
 #include "core/cib_edit/rule.h"
 #include "core/client/invocation.h"
+#include "core/client/name_suggestion.h"
 #include "core/client/temporary_directory.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
@@ -160,6 +161,76 @@ TEST_F(PcsLines, WriteWhatPcsWrites) {
   EXPECT_EQ(run("cib element description at text"), kFailed);
   ASSERT_EQ(run("stonith level delete 1 stonith f target new"), kDone);
   EXPECT_THAT(content(), Not(HasSubstr("mine")));
+}
+
+TEST_F(PcsLines, MayHaveBareScoresAndAnyCase) {
+  const std::string before = content();
+  for (const auto& [line, written] : std::vector<std::pair<std::string, std::string>>{
+           {"order U then g INFINITY", R"(then-action="start" score="INFINITY")"},
+           {"order U then g id=o 0", R"(then-action="start" score="0")"},
+           {"order U then g optional", R"(kind="Optional")"},
+           {"order U then g kind=serialize", R"(kind="Serialize")"},
+           {"order set U g setoptions kind=optional", R"(kind="Optional")"},
+           {"colocation add U with g id=c -7", R"(with-rsc="g" score="-7")"},
+           {"colocation add U g -INFINITY", R"(with-rsc="g" score="-INFINITY")"},
+           {"colocation set U g setoptions -3", R"(score="-3")"},
+           {"location add l g node1 resource-discovery=never 9", R"(score="9")"},
+           {"location g avoids node1=+4", R"(score="-4")"},
+           {"location g rule -INFINITY not_defined rack", R"(score="-INFINITY")"},
+           {"location g rule 7 eq 1", R"(attribute="7")"},
+           {"location t prefers node1", R"(rsc="t" node="node1")"},
+           {"ticket add T C-clone rsc-role=master loss-policy=Demote",
+            R"(rsc-role="Promoted" loss-policy="demote")"}}) {
+    ASSERT_TRUE(write_file(path("cib.xml"), before));
+    EXPECT_EQ(run("constraint " + line), kDone) << line;
+    EXPECT_THAT(content(), HasSubstr(written)) << line;
+  }
+}
+
+TEST_F(PcsLines, ReportTheirOwnErrorWithANewFile) {
+  for (const auto& [line, cause] : std::vector<std::pair<std::string, std::string>>{
+           {"constraint location regexp%a rule rack gt", "not a valid rule expression"},
+           {"constraint location regexp%a prefers n=much", "invalid score 'much'"},
+           {"constraint order A then B", "Resource 'A' does not exist"},
+           {"resource defaults set create meta a=1 rule date gt soon", "not an ISO 8601 date"},
+           {"property set stonith-enabled=maybe", "'maybe'"},
+           {"tag create 1 A", "'1'"}}) {
+    EXPECT_EQ(run_as("pcs -f " + path("new.xml") + " " + line), kFailed) << line;
+    EXPECT_THAT(last_printed_error().context, HasSubstr(cause)) << line;
+    EXPECT_FALSE(std::filesystem::exists(path("new.xml")));
+  }
+}
+
+TEST_F(PcsLines, GiveTheOptionsOfClonesToTheClone) {
+  const std::string before = content();
+  for (const auto& [words, id] : std::vector<std::pair<std::string, std::string>>{
+           {"promotable meta priority=1 clone-max=2", "db-clone"},
+           {"clone own meta clone-max=2 priority=1 op monitor interval=5s", "own"},
+           {"promotable meta clone-max=2 promotable=true priority=1", "db-clone"},
+           {"meta clone-max=2 priority=1 --clone", "db-clone"},
+           {"meta clone-max=2 priority=1 --master", "db-master"},
+           {"meta priority=1 master clone-max=2", "db-master"}}) {
+    ASSERT_TRUE(write_file(path("cib.xml"), before));
+    ASSERT_EQ(run("resource create --force db ocf:none:Missing " + words), kDone) << words;
+    EXPECT_THAT(content(), HasSubstr('"' + id + "-meta_attributes-clone-max")) << words;
+    EXPECT_THAT(content(), HasSubstr("\"db-meta_attributes-priority")) << words;
+    EXPECT_THAT(warnings, Not(HasSubstr("no effect")));
+  }
+  ASSERT_EQ(run("resource master --force U"), kDone);
+  EXPECT_EQ(run("constraint colocation add g with master U-master"), kDone);
+  EXPECT_EQ(name_suggestion({"U-clone"}, *cib::Document::parse(content(), ""), "resource enable"),
+            "Did you mean 'U-master'?");
+}
+
+TEST_F(PcsLines, RefuseACorosyncConfWithoutSettings) {
+  for (const char* blank : {"", " \r\n\n", "# totem {\n"}) {
+    ASSERT_TRUE(write_file(path("conf"), blank));
+    for (const char* line : {"cluster config", "quorum config", "quorum update wait_for_all=1"}) {
+      EXPECT_EQ(run_as("pcs --corosync_conf " + path("conf") + " " + line), kFailed) << line;
+      EXPECT_THAT(last_printed_error().context, HasSubstr(path("conf") + " is empty"));
+    }
+    EXPECT_EQ(content("conf"), blank);
+  }
 }
 
 TEST_F(PcsLines, ExportDescriptionsOldClonesAndNoComments) {
