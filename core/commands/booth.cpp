@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "core/base/read_file.h"
+#include "core/base/text.h"
 #include "core/base/write_file.h"
 #include "core/cib_edit/create_resource.h"
 #include "core/cib_edit/tickets.h"
@@ -29,8 +30,12 @@ struct Booth {
   std::string file() const { return name + ".conf"; }
   std::string path() const { return kBoothDirectory + file(); }
   std::string unit() const { return "booth@" + name; }
-  Result<std::string> conf() const {
-    auto text = read_file(other_conf.empty() ? path() : other_conf, kMaxBoothFile);
+  Result<std::string> conf(bool may_be_empty = false) const {
+    const std::string source = other_conf.empty() ? path() : other_conf;
+    auto text = read_file(source, kMaxBoothFile);
+    if (text && !may_be_empty && trimmed(*text).empty()) {
+      text = fail(Errc::invalid_input, source + " is empty");
+    }
     return text ? text
                 : within(
                       "cannot read the Booth configuration (create it with 'mainstay booth setup' "
@@ -141,7 +146,7 @@ BoothSite site_of(const Invocation& invocation, const Booth& booth) {
 }
 
 int destroy_booth(const Invocation& invocation, const Booth& booth) {
-  const auto conf = booth.conf();
+  const auto conf = booth.conf(true);
   if (!conf) {
     return print_error(conf.error());
   }

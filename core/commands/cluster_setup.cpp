@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/cib_edit/initial_cib.h"
 #include "core/cib_store/cib_store.h"
@@ -237,6 +238,13 @@ int change_key(const Invocation& invocation) {
   auto key = args.size() == 2 ? read_file(args[1], kMaxKeySize) : corosync_conf::make_authkey();
   if (!key) {
     return print_error(key.error());
+  }
+  constexpr std::size_t kMinKeySize = 128;  // corosync does not start with a shorter key.
+  if (key->size() < kMinKeySize) {
+    return print_error(
+        fail(Errc::invalid_input, formatted("the key file {} has {} bytes, but corosync requires "
+                                            "at least {}. Omit the file to generate a key",
+                                            args.back(), key->size(), kMinKeySize)));
   }
   const Strings hosts = hosts_of_cluster();
   return execute({where_nothing_runs(hosts, "unable to change the corosync key"),

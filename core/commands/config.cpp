@@ -139,6 +139,10 @@ struct Restored {
 /// The configuration is read here, so that a damaged one reaches no host.
 Result<Restored> read_backup(const std::string& path, bool here_only) {
   const auto archive = read_file(path, kMaxArchive);
+  if (archive && archive->empty()) {
+    return fail(Errc::invalid_input,
+                path + " is empty. Create a backup with 'mainstay config backup'");
+  }
   const auto files = archive ? unpack(*archive) : archive.error();
   if (!files) {
     return within(path, files.error());

@@ -261,7 +261,10 @@ constexpr auto kRuleCommands = command_table({
              "date gt|lt DATE\n"
              "date in_range [DATE] to DATE\n"
              "date in_range DATE to duration PART=N…\n"
-             "date-spec PART=RANGE…",
+             "date-spec PART=RANGE…\n"
+             "PART is seconds, minutes, hours, weeks, months or years. A duration may also have "
+             "days, and a "
+             "date-spec weekdays, monthdays, yeardays or weekyears.",
      .args = "CONSTRAINT [id=ID] [role=ROLE] [score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION",
      .example = "mainstay constraint rule add web-on-node1 id=web-rack score=100 rack eq 1",
      .run = make_rule},

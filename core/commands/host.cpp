@@ -11,6 +11,7 @@
 #include "core/base/json.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
+#include "core/base/text.h"
 #include "core/client/hidden_input.h"
 #include "core/client/invocation.h"
 #include "core/commands/groups.h"
@@ -40,8 +41,14 @@ Result<std::string> password_for(const Invocation& invocation, const std::string
     return invocation.value_of("p");
   }
   if (invocation.has("password-file")) {
-    const auto text = read_file(invocation.value_of("password-file"), kMaxPassword);
-    return text ? Result<std::string>(first_line(*text)) : text.error();
+    const std::string path = invocation.value_of("password-file");
+    const auto text = read_file(path, kMaxPassword);
+    const Result<std::string> password =
+        text ? Result<std::string>(first_line(normalized_lines(*text))) : text.error();
+    return password && password->empty()
+               ? fail(Errc::invalid_input,
+                      "the first line of " + path + " is empty. Write the password there")
+               : password;
   }
   return read_hidden("Password for " + user);
 }

@@ -42,7 +42,7 @@ def go_back(admin):
     numbers = [line.split()[1].rstrip(":") for line in admin.type("node2", "mainstay config checkpoint").out.splitlines()]
     before = numbers[-2]  # it was stopped first
     admin.type("node2", f"mainstay config checkpoint view {before}", expect="Resource: Mail")
-    admin.type("node2", f"mainstay config checkpoint diff {before} live", expect=(r"^- +Resource: Mail", r"^  +Clone: Db-clone"))
+    admin.type("node2", f"mainstay config checkpoint diff {before} live", expect=(r"^- +Resource: Mail", r"^  +Clone: Db-master"))
     admin.type("node2", f"mainstay config checkpoint restore {before} --wait")
     admin.type("node1", "mainstay resource status Mail", expect="Started")
     admin.type("node2", "mainstay config checkpoint view 9999", code=1, expect="checkpoint '9999' does not exist")

@@ -81,32 +81,10 @@ class Formats : public testing::Test {
     return parse_json(text(line + " --output-format=json"));
   }
 
-  /// Each line as a shell reads it, on a cluster that has the resources alone.
+  /// On a cluster that has the resources alone.
   void type_all(const std::string& commands) {
-    Strings line;
-    std::string word;
-    bool in_quotes = false;
-    bool has_word = false;
-    for (std::size_t i = 0; i < commands.size(); ++i) {
-      const char c = commands[i];
-      if (c == '\'') {
-        in_quotes = !in_quotes;
-        has_word = true;
-      } else if (!in_quotes && c == '\\') {
-        word += commands[i + 1] == '\n' ? "" : std::string(1, commands[i + 1]);
-        ++i;
-      } else if (in_quotes || (c != ' ' && c != '\n')) {
-        word += c;
-        has_word = true;
-      } else {
-        if (has_word) {
-          line.push_back(std::exchange(word, ""));
-          has_word = false;
-        }
-        if (c == '\n') {
-          type(std::exchange(line, {}));
-        }
-      }
+    for (const Strings& line : shell_lines(commands)) {
+      type(line);
     }
   }
 

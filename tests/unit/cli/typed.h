@@ -3,11 +3,41 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "core/commands/commands.h"
 
 namespace mainstay::cli {
+
+/// The words of each command, as a shell reads them.
+inline std::vector<Strings> shell_lines(const std::string& commands) {
+  std::vector<Strings> lines(1);
+  std::optional<std::string> word;
+  bool in_quotes = false;
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    const char c = commands[i];
+    if (c == '#' && !word) {
+      i = commands.find('\n', i);
+    } else if (c == '\'') {
+      in_quotes = !in_quotes;
+      word = word.value_or("");
+    } else if (!in_quotes && c == '\\') {
+      word = commands[++i] == '\n' ? word : word.value_or("") + commands[i];
+    } else if (in_quotes || (c != ' ' && c != '\n')) {
+      word = word.value_or("") + c;
+    } else {
+      if (word) {
+        lines.back().push_back(*std::exchange(word, std::nullopt));
+      }
+      lines.resize(lines.size() + (c == '\n' ? 1 : 0));
+    }
+  }
+  std::erase(lines, Strings());
+  return lines;
+}
 
 /// Words before the first that names no command any more; "--all" and "--after=VIP" are switches.
 inline Result<CommandResult> answer_to(const Snapshot& at, const Strings& typed) {
