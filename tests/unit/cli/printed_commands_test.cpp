@@ -98,7 +98,12 @@ TEST_F(PrintedCommands, RebuildTheSchedulerCases) {
       continue;
     }
     SCOPED_TRACE(file.filename());
-    const cib::Document original = parsed(file);
+    cib::Document original = parsed(file);
+    // No agent of this machine may run.
+    for (const pugi::xpath_node& type : original.mutable_root().select_nodes(
+             "(//primitive | //template | //lrm_resource)/@type[. != 'remote']")) {
+      type.attribute() = formatted("missing-{}", type.attribute().value()).c_str();
+    }
     if (std::ranges::contains(cib::validate(original), cib::Complaint::Severity::error,
                               &cib::Complaint::severity)) {
       continue;
