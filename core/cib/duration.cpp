@@ -109,7 +109,7 @@ std::optional<Duration> parse_duration(std::string_view text) {
   if (text.starts_with('P')) {
     return parse_iso_duration(text);
   }
-  const auto number = take_number<std::int64_t>(text);
+  const auto number = mainstay::take_number<std::int64_t>(text);
   if (!number) {
     return std::nullopt;
   }
@@ -136,7 +136,7 @@ bool is_time_unit(std::string_view word) {
 bool is_plain_duration(std::string_view text) {
   constexpr std::int64_t kMost = 1'000'000'000'000;
   text = trimmed(text);
-  const auto number = take_number<std::int64_t>(text);
+  const auto number = mainstay::take_number<std::int64_t>(text);
   return number && *number >= 0 && *number <= kMost && is_time_unit(trimmed(text));
 }
 

@@ -18,7 +18,6 @@
 #include "core/client/invocation.h"
 #include "core/commands/groups.h"
 #include "core/commands/status_monitoring.h"
-#include "core/corosync_conf/corosync_conf.h"
 #include "core/hosts/cluster_hosts.h"
 #include "core/hosts/gates.h"
 #include "core/hosts/recorded_procedure.h"
@@ -93,7 +92,7 @@ int show_corosync_conf(const Invocation& invocation) {
     print(there.output);
     return there.error ? print_error(*there.error) : kDone;
   }
-  const auto text = read_file(RebootState::kCorosyncConf, corosync_conf::kMaxCorosyncConf);
+  const auto text = corosync_conf_here();
   if (!text) {
     return print_error(text.error());
   }

@@ -62,6 +62,9 @@ Status check_node(const ConfNode& node);
 /// without a nodelist corosync finds them by multicast.
 Result<CorosyncConf> parse_corosync_conf(std::string_view text);
 
+/// Whether the text has only blank lines and comments.
+bool is_blank_conf(std::string_view text);
+
 /// 256 random bytes for kAuthkeyPath (mode 0400).
 Result<std::string> make_authkey();
 

@@ -4,12 +4,21 @@
 #include <algorithm>
 
 #include "core/base/format.h"
+#include "core/base/text.h"
+#include "core/base/words.h"
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/conf_section.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_conf_line.h"
 
 namespace mainstay::corosync_conf {
+
+bool is_blank_conf(std::string_view text) {
+  while ((text = trimmed_start(text)).starts_with('#')) {
+    take_until(text, '\n');
+  }
+  return text.empty();
+}
 
 Result<CorosyncConf> parse_corosync_conf(std::string_view text) {
   const Result<ConfSection> root = ConfSection::parse(text);

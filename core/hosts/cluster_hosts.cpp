@@ -8,6 +8,7 @@
 
 #include "core/api/transport/known_hosts.h"
 #include "core/base/files.h"
+#include "core/base/format.h"
 #include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
@@ -104,6 +105,18 @@ bool leads_here(const std::string& name) {
   return resolves_here(name);
 }
 
+/// corosync does not start with a file that has no settings.
+Result<std::string> read_corosync_conf(const std::string& path) {
+  auto text = read_file(path, corosync_conf::kMaxCorosyncConf);
+  if (text && corosync_conf::is_blank_conf(*text)) {
+    return fail(Errc::not_found,
+                formatted("{} is empty or has only comments. Copy it from a cluster node, or "
+                          "create it with 'mainstay cluster setup'",
+                          path));
+  }
+  return text;
+}
+
 }  // namespace
 
 bool is_this_host(const std::string& node) {
@@ -111,7 +124,7 @@ bool is_this_host(const std::string& node) {
 }
 
 Result<std::string> corosync_conf_here() {
-  auto text = read_file(RebootState::kCorosyncConf, corosync_conf::kMaxCorosyncConf);
+  auto text = read_corosync_conf(RebootState::kCorosyncConf);
   if (!text && !is_read_error(text.error())) {
     return fail(Errc::not_found, "cluster is not configured on this node: " + text.error().context);
   }
@@ -136,8 +149,7 @@ Result<ConfSection> conf_of(const Invocation& invocation) {
   if (!invocation.has("corosync_conf")) {
     return corosync_sections_here();
   }
-  const auto text =
-      read_file(invocation.value_of("corosync_conf"), corosync_conf::kMaxCorosyncConf);
+  const auto text = read_corosync_conf(invocation.value_of("corosync_conf"));
   return text ? ConfSection::parse(*text) : text.error();
 }
 

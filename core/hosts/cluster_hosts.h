@@ -15,8 +15,8 @@ namespace mainstay::cli {
 /// Whether a node's name, or the address that stands for one, is this host's.
 bool is_this_host(const std::string& node);
 
-/// /etc/corosync/corosync.conf. Errors: Errc::not_found; a read error. configured_cluster() also
-/// fails if the file is invalid.
+/// /etc/corosync/corosync.conf. Errors: Errc::not_found, also if it has no settings; a read error.
+/// configured_cluster() also fails if the file is invalid.
 Result<std::string> corosync_conf_here();
 Result<corosync_conf::CorosyncConf> configured_cluster();
 Result<corosync_conf::ConfSection> corosync_sections_here();
