@@ -33,7 +33,8 @@ constexpr auto kContainerOptions =
                                  {"replicas", Value::positive},
                                  {"replicas-per-host", Value::positive},
                                  {"run-command"}});
-constexpr auto kNetworkOptions = std::to_array<BundleOption>({{"control-port", Value::port},
+constexpr auto kNetworkOptions = std::to_array<BundleOption>({{"add-host"},
+                                                              {"control-port", Value::port},
                                                               {"host-interface"},
                                                               {"host-netmask", Value::netmask},
                                                               {"ip-range-start"}});

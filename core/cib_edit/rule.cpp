@@ -107,7 +107,7 @@ std::string take_word(std::string_view& text, std::string_view separators) {
 }
 
 /// pcs 0.12 takes the expression as one argument, in which a value with blanks has double quotes.
-Tokens tokens_of_text(std::string_view text) {
+Result<Tokens> tokens_of_text(std::string_view text) {
   Tokens tokens;
   while (!(text = trimmed_start(text)).empty()) {
     if (text.starts_with('"')) {
@@ -117,7 +117,7 @@ Tokens tokens_of_text(std::string_view text) {
         text.remove_prefix(static_cast<std::size_t>(in.tellg()));
         continue;
       }
-      break;
+      return fail(Errc::invalid_input, "missing closing quote");
     }
     if (std::string word = take_word(text, kWhiteSpace);
         !tokens.empty() && continues_date(tokens.back().text, word)) {
@@ -403,7 +403,8 @@ void put_attributes(pugi::xml_node element, const Rule::Attributes& attributes) 
 /// As one token.
 std::string word_text(const std::string& word) {
   if (!word.empty() && word.find_first_of(kWhiteSpace) == std::string::npos &&
-      word.find_first_of("()") == std::string::npos && !word.starts_with('"')) {
+      word.find_first_of("()") == std::string::npos && !word.starts_with('"') &&
+      !is_one_of(lower_case(word), {"and", "or"})) {
     return word;
   }
   std::ostringstream out;
@@ -443,7 +444,8 @@ Result<Rule> parse_rule(const Strings& typed, const RuleSubjects& subjects) {
   // One argument is a word if that makes sense, as in: rack eq 'first floor'.
   auto rule = Parser(tokens_of_words(typed), subjects).parse();
   if (!rule || typed.size() == 1) {
-    rule = Parser(tokens_of_text(text), subjects).parse();
+    const auto tokens = tokens_of_text(text);
+    rule = tokens ? Parser(*tokens, subjects).parse() : tokens.error();
   }
   if (!rule) {
     return within("'" + text + "' is not a valid rule expression", rule.error());

@@ -2,6 +2,7 @@
 #include "core/report/config/constraint_commands.h"
 
 #include <algorithm>
+#include <array>
 
 #include <pugixml.hpp>
 
@@ -12,6 +13,19 @@
 
 namespace mainstay::report {
 namespace {
+
+/// The commands for resources create no templates: each resource gets the settings of its own.
+bool names_a_template(const pugi::xml_node& constraint) {
+  const auto is_named = [&](const pugi::xml_node& each) {
+    const std::string id = cib_edit::id_of(each);
+    const auto has_id = [&](const char* name) { return id == constraint.attribute(name).value(); };
+    return std::ranges::any_of(std::array{"rsc", "with-rsc", "first", "then"}, has_id) ||
+           constraint.find_node(
+               [&](const pugi::xml_node& part) { return cib_edit::id_of(part) == id; });
+  };
+  return std::ranges::any_of(constraint.parent().parent().child("resources").children("template"),
+                             is_named);
+}
 
 /// The part of a location constraint that no command accepts. Empty if there is none.
 std::string unspoken_of_location(const pugi::xml_node& constraint) {
@@ -29,6 +43,9 @@ std::string unspoken_of_location(const pugi::xml_node& constraint) {
 
 /// The part of the constraint that no command accepts. Empty if there is none.
 std::string unspoken_part(const pugi::xml_node& constraint) {
+  if (names_a_template(constraint)) {
+    return "template";
+  }
   for (const pugi::xml_attribute attribute : constraint.attributes()) {
     if (std::string_view(attribute.name()).ends_with("-instance")) {
       return attribute.name();

@@ -124,11 +124,16 @@ std::string creating_commands(PairPrinter& printer, const pugi::xml_node& resour
                      meta.empty() ? "" : formatted("mainstay resource meta {}{}\n", id, meta));
   }
   return formatted("{}mainstay resource {}{} {}{}\n", text,
-                   kind == "master" ? "promotable --force" : "clone", members, id,
+                   kind == "master" ? "promotable --force" : "clone --force", members, id,
                    typed_part("meta", meta));
 }
 
 std::string commands_for(PairPrinter& printer, const pugi::xml_node& resource) {
+  for (const char* tag : {"instance_attributes", "utilization"}) {
+    if (resource.name() != std::string_view("primitive") && resource.child(tag).first_child()) {
+      printer.omit(formatted("a part of {} {}", resource.name(), cib_edit::id_of(resource)), tag);
+    }
+  }
   const std::string description = resource.attribute("description").value();
   return creating_commands(printer, resource) +
          (description.empty() ? ""
