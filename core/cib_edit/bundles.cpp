@@ -10,6 +10,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/number.h"
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/mistakes.h"
@@ -17,7 +18,7 @@
 namespace mainstay::cib_edit {
 namespace {
 
-enum class Value { text, count, positive, port, port_range, netmask };
+enum class Value { text, boolean, count, positive, port, port_range, netmask };
 
 struct BundleOption {
   std::string_view name;
@@ -33,7 +34,7 @@ constexpr auto kContainerOptions =
                                  {"replicas", Value::positive},
                                  {"replicas-per-host", Value::positive},
                                  {"run-command"}});
-constexpr auto kNetworkOptions = std::to_array<BundleOption>({{"add-host"},
+constexpr auto kNetworkOptions = std::to_array<BundleOption>({{"add-host", Value::boolean},
                                                               {"control-port", Value::port},
                                                               {"host-interface"},
                                                               {"host-netmask", Value::netmask},
@@ -59,6 +60,8 @@ const char* wanted_instead(Value kind, const std::string& value) {
   switch (kind) {
     case Value::text:
       return nullptr;
+    case Value::boolean:
+      return unless(cib::fits(cib::ValueKind::boolean, value), "true or false");
     case Value::count:
       return unless(is_number(value, 0, kMany), "a non-negative integer");
     case Value::positive:

@@ -400,16 +400,24 @@ void put_attributes(pugi::xml_node element, const Rule::Attributes& attributes) 
   }
 }
 
-/// As one token.
-std::string word_text(const std::string& word) {
-  if (!word.empty() && word.find_first_of(kWhiteSpace) == std::string::npos &&
-      word.find_first_of("()") == std::string::npos && !word.starts_with('"') &&
-      !is_one_of(lower_case(word), {"and", "or"})) {
-    return word;
-  }
+std::string quoted_text(const std::string& word) {
   std::ostringstream out;
   out << std::quoted(word);
   return out.str();
+}
+
+/// As one token.
+std::string word_text(const std::string& word) {
+  const bool is_plain = !word.empty() && word.find_first_of(kWhiteSpace) == std::string::npos &&
+                        word.find_first_of("()") == std::string::npos && !word.starts_with('"') &&
+                        !is_one_of(lower_case(word), {"and", "or"});
+  return is_plain ? word : quoted_text(word);
+}
+
+/// The name of a node attribute must not look like a date expression or an option of the rule.
+std::string name_text(const std::string& name) {
+  return equal_ignoring_case(name, "date") || name.contains('=') ? quoted_text(name)
+                                                                 : word_text(name);
 }
 
 /// The expressions and their parts in the order of the text, with the attributes that have an
@@ -508,7 +516,7 @@ std::string expression_text(const pugi::xml_node& part) {
   if (kind == "date_expression") {
     return formatted("date {} {}", operation, start + end);
   }
-  const std::string name = word_text(part.attribute("attribute").value());
+  const std::string name = name_text(part.attribute("attribute").value());
   if (!part.attribute("value")) {
     return operation + " " + name;
   }

@@ -65,7 +65,7 @@ TEST(Rule, HasTheGrammarOfPcs) {
            {"date lt 2026-01-31 14:05:00 +01:00 or date gt 2027-01-01 00:00:00 Z", ""},
            {"defined eq 1 and resource ne 2 and op lt 3 and date-spec gt 4 and defined eq", ""},
            {"kind eq string and kind eq string and or Date gt 5",
-            R"((kind eq string and kind eq string "and") or Date gt 5)"},
+            R"((kind eq string and kind eq string "and") or "Date" gt 5)"},
            {"Rack EQ Integer 2 AND Not_Defined Cpu", "Rack eq integer 2 and not_defined Cpu"},
            {"DATE IN_RANGE 2026-01-01 TO DURATION days=1",
             "date in_range 2026-01-01 to duration days=1"},

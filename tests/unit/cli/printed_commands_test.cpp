@@ -172,7 +172,7 @@ class RuleMaker {
 
   void add_comparison(pugi::xml_node rule) {
     const std::string name =
-        pick({"rack", "#uname", "defined", "op", "eq", "and", "7", "a b", "score=1"});
+        pick({"rack", "#uname", "date", "defined", "op", "eq", "and", "7", "a b", "score=1"});
     const std::string operation = pick({"defined", "not_defined", "eq", "ne", "lt", "gte"});
     const bool compares = !operation.ends_with("defined");
     add(rule, "expression",
