@@ -117,7 +117,7 @@ Result<Tokens> tokens_of_text(std::string_view text) {
         text.remove_prefix(static_cast<std::size_t>(in.tellg()));
         continue;
       }
-      return fail(Errc::invalid_input, "missing closing quote");
+      return fail(Errc::invalid_input, "a quote is not closed. Add the closing quote");
     }
     if (std::string word = take_word(text, kWhiteSpace);
         !tokens.empty() && continues_date(tokens.back().text, word)) {

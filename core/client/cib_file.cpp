@@ -57,7 +57,8 @@ Result<std::string> decompress(std::string packed, const std::string& path) {
 Result<std::string> from_utf16(std::string text, const std::string& path) {
   iconv_t converter = ::iconv_open("UTF-8", "UTF-16");
   if (std::bit_cast<std::intptr_t>(converter) == -1) {
-    return fail_errno("cannot convert " + path + " from UTF-16");
+    return fail(Errc::unsupported,
+                "this system cannot convert " + path + " from UTF-16. Save the file as UTF-8");
   }
   std::string converted(text.size() / 2 * 3, '\0');
   char* from = text.data();

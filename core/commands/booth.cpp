@@ -34,7 +34,7 @@ struct Booth {
     const std::string source = other_conf.empty() ? path() : other_conf;
     auto text = read_file(source, kMaxBoothFile);
     if (text && !may_be_empty && trimmed(*text).empty()) {
-      text = fail(Errc::invalid_input, source + " is empty");
+      text = fail(Errc::invalid_input, source + " is empty. Remove the file first");
     }
     return text ? text
                 : within(

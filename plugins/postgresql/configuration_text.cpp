@@ -47,9 +47,9 @@ std::string digest_of(std::string_view text) {
 
 std::string name_for(const std::string& node) {
   constexpr std::size_t kLongest = 40;
-  std::string name = node.substr(0, kLongest);
+  std::string name = lower_case(node.substr(0, kLongest));
   for (char& c : name) {
-    c = std::isalnum(static_cast<unsigned char>(c)) != 0 ? lowered(c) : '_';
+    c = std::isalnum(static_cast<unsigned char>(c)) != 0 ? c : '_';
   }
   if (name != node) {
     name += "_" + digest_of(node);

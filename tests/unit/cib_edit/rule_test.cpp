@@ -85,7 +85,7 @@ TEST(Rule, NamesTheInvalidPart) {
   EXPECT_THAT(reported("date-spec hours=22-6"), HasSubstr("invalid hours '22-6'"));
   EXPECT_THAT(reported("date-spec hours=1 hours=2"), HasSubstr("'hours' is repeated"));
   EXPECT_THAT(parse_rule({"a eq 1 \"b"}, {.nodes = true}).error().context,
-              HasSubstr("missing closing quote"));
+              HasSubstr("a quote is not closed"));
   EXPECT_THAT(parse_rule(args("op monitor"), {.nodes = true}).error().context,
               HasSubstr("cannot use 'op' expressions"));
 }
