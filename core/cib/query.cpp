@@ -64,6 +64,20 @@ bool fences_the_unknown(const Settings& settings) {
          });
 }
 
+std::vector<std::string> without_fence_devices(const Document& document,
+                                               std::vector<std::string> ids) {
+  document.root()
+      .child("configuration")
+      .child("resources")
+      .find_node([&](const pugi::xml_node& each) {
+        if (value_of(each, "class") == "stonith") {
+          std::erase(ids, value_of(each, "id"));
+        }
+        return false;
+      });
+  return ids;
+}
+
 bool lists_node(const Document& document, const std::string& uname) {
   const pugi::xml_node nodes = document.root().child("configuration").child("nodes");
   return static_cast<bool>(nodes.find_child_by_attribute("node", "uname", uname.c_str()));

@@ -30,6 +30,10 @@ bool has_resource(const Document& document, const std::string& id);
 std::vector<std::string> undefined_resources(const Document& document,
                                              std::vector<std::string> ids);
 
+/// Those of `ids` that are not fence devices.
+std::vector<std::string> without_fence_devices(const Document& document,
+                                               std::vector<std::string> ids);
+
 /// Whether the status section knows a result of that recurring operation on that node.
 bool has_recurring_history(const Document& document, const std::string& node,
                            const std::string& resource, const std::string& operation,

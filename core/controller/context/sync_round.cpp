@@ -46,14 +46,6 @@ Components components_of(const Offers& offers) {
   return components;
 }
 
-Activity activity_of(const Offer& offer) {
-  constexpr int kFirstLevelWithStarted = 4;
-  if (offer.level >= kFirstLevelWithStarted) {
-    return offer.started.empty() ? Activity::none : Activity::some;
-  }
-  return offer.seniority.empty() ? Activity::unknown : Activity::some;
-}
-
 auto rank(const Component& component) {
   const Offer& offer = *component.offer;
   return std::make_tuple(offer.quorate, offer.version.admin_epoch, component.accepted,
@@ -220,7 +212,7 @@ Exclusion SyncRound::exclude_too_old() {
   }
   for (const auto& [id, offer] : offers_) {
     if (offer.level < (exclusion.is_impossible ? winner.cluster_level : kLevel)) {
-      exclusion.members[id] = activity_of(offer);
+      exclusion.members[id] = offer;
     }
   }
   if (!exclusion.is_impossible) {

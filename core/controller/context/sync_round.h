@@ -43,7 +43,7 @@ struct SyncResult {
 };
 
 struct Exclusion {
-  std::map<std::uint32_t, Activity> members;  ///< These must be upgraded.
+  std::map<std::uint32_t, Offer> members;  ///< These must be upgraded.
   /// A member with an older release is a winner, and will admit all others. The newer daemons must
   /// then stay outside.
   bool is_impossible = false;
@@ -60,7 +60,6 @@ class SyncRound {
   /// Members whose offer is missing.
   std::vector<std::uint32_t> silent() const;
   bool has_offer_of(std::uint32_t member) const { return offers_.contains(member); }
-  const Offer& offer_of(std::uint32_t member) const { return offers_.at(member); }
   /// The round is about those who have offered.
   void pass_over_silent();
   /// A member is too old if it lacks kOldestLevel or the level of the winners. Unless that is

@@ -47,6 +47,12 @@ std::optional<cib::Document> document_for_plan(const Context& node, bool alone) 
   for (const std::string& name : remotes_out_of_reach(node, alone)) {
     cib::set_transient_attribute(adjusted(), name, "maintenance", "true");
   }
+  // A daemon that is too old starts nothing, and answers no probe.
+  for (const std::uint32_t id : node.place().too_old()) {
+    if (node.nodes().down().contains(id) || node.nodes().is_tracked(id)) {
+      cib::set_absent(adjusted(), node.name_of(id), true);
+    }
+  }
   for (const auto& [name, remote] : node.remotes().all()) {
     if (remote.life.empty() && !remote.is_clean()) {
       cib::mark_remote_unseen(adjusted(), name);
@@ -84,7 +90,7 @@ std::set<std::string> nodes_without_executor(const Context& node, bool alone) {
 std::set<std::string> returning_nodes(const Context& node) {
   std::set<std::string> names;
   for (const auto& [id, member] : node.nodes().lost()) {
-    if (!node.is_in_maintenance(member.name)) {
+    if (!node.is_in_maintenance(member.name) && !node.place().too_old().contains(id)) {
       names.insert(member.name);
     }
   }

@@ -375,10 +375,35 @@ void Join::offer_when_met() {
   }
 }
 
+/// An excluded member offers again after each timeout, and would begin a cluster if it got no
+/// answer. A round would interrupt this cluster each time, so only that member concludes one.
+bool Join::refuse_again(std::uint32_t from, const Offer& offer) {
+  if (!node_.is<InCluster>() || round() != nullptr || !node_.place().too_old().contains(from)) {
+    return false;
+  }
+  Offer refusal = make_offer();
+  SyncRound trial(offer.ballot, {from, node_.self().id});
+  trial.add(from, offer);
+  trial.add(node_.self().id, refusal);
+  if (const Exclusion exclusion = trial.exclude_too_old();
+      exclusion.members.empty() || exclusion.is_impossible) {
+    return false;
+  }
+  if (offer.ballot > ballot_) {
+    refusal.ballot = ballot_ = offer.ballot;
+    refusal.is_refusal = true;
+    node_.send(std::move(refusal));
+  }
+  return true;
+}
+
 void Join::receive_offer(std::uint32_t from, const Offer& offer) {
   timeouts_.erase(from);
   if (offer.view != view_fingerprint()) {
     return;  // of a view that is over
+  }
+  if (offer.is_refusal ? supports(level_, Feature::rising_level) : refuse_again(from, offer)) {
+    return;
   }
   auto* joining = parts_.place.in<Joining>();
   if (joining != nullptr && !offer.seniority.empty()) {
@@ -482,8 +507,8 @@ void Join::conclude_round(const std::vector<std::uint32_t>& silent) {
   }
   parts_.replica.learn_of_idle_remotes(result.idle_remotes);
   parts_.replica.miss(silent);
-  for (const auto& [id, activity] : exclusion.members) {
-    parts_.replica.exclude(id, activity);
+  for (const auto& [id, offer] : exclusion.members) {
+    parts_.replica.exclude(id, offer);
   }
   learn_of_fencings(parts_.replica, result, std::move(suspects));
   parts_.dc.take_owed({std::move(owed)});
@@ -497,12 +522,17 @@ void Join::conclude_round(const std::vector<std::uint32_t>& silent) {
   // The disk shows that the previous daemon was confirmed in this same ring.
   const bool was_sole_survivor =
       node_.view().hosts.size() == 1 && result.accepted.ring == node_.view().ring_seq;
-  enter_cluster(result.quorate || was_sole_survivor, unsynced_nodes, result.configuration_from);
+  // A round that only excludes members does not interrupt the cluster's knowledge of all changes.
+  const auto* cluster = parts_.place.in<InCluster>();
+  const bool still_knows_all = cluster != nullptr && cluster->knows_all &&
+                               !exclusion.members.empty() && result.joiners.empty();
+  enter_cluster(result.quorate || was_sole_survivor || still_knows_all, unsynced_nodes,
+                result.configuration_from);
 }
 
 void Join::note_too_old(const Exclusion& exclusion) {
   std::set<std::uint32_t> ids;
-  for (const auto& [id, activity] : exclusion.members) {
+  for (const auto& [id, offer] : exclusion.members) {
     ids.insert(id);
     if (!node_.place().too_old().contains(id)) {
       node_.note(LogLevel::error, "release_too_old",
@@ -516,9 +546,8 @@ void Join::note_too_old(const Exclusion& exclusion) {
 
 /// The older members take this node for a member. It ignores their state and offers again after
 /// each timeout, so their probes here neither end nor fail. They then neither fence this node nor
-/// start its resources elsewhere. If it runs nothing, it leaves, so that they need not wait.
+/// start its resources elsewhere.
 void Join::withdraw() {
-  const Offer own = round()->offer_of(node_.self().id);
   const bool is_winner = std::ranges::contains(round()->decide().winners, node_.self().id);
   if (node_.is<InCluster>() && parts_.recorder.saved()) {
     parts_.predecessor.take_over(*parts_.recorder.saved());
@@ -526,10 +555,7 @@ void Join::withdraw() {
   parts_.place.enter(Receiving{.round = 0, .was_apart = was_apart()});
   parts_.clients.refuse_all(notices().front());
   forget_cluster();
-  reset_joiner({.name = own.name, .session = own.session});
-  if (own.started.empty() && !is_winner) {
-    node_.send(Leaving{});
-  }
+  reset_joiner({.name = node_.self().name, .session = {}});
   // The others may wait for this node as their DC, or for its snapshot.
   node_.arm(Timer::sync_watch, is_winner ? kTimeoutAfterSilence : kSyncTimeout);
 }
@@ -786,7 +812,7 @@ std::vector<std::string> Join::notices() const {
     if (is_withdrawn_) {
       all.push_back(formatted(
           "this node cannot join, because {0} runs a release of mainstay before 0.5.0. Upgrade {0} "
-          "to 0.5.0, or stop the cluster there",
+          "to 0.5.0",
           node_.name_of(id)));
     } else {
       all.push_back(

@@ -88,6 +88,7 @@ class Join {
   std::uint64_t view_fingerprint() const;
   void conclude_round(const std::vector<std::uint32_t>& silent = {});
   void note_too_old(const Exclusion& exclusion);
+  bool refuse_again(std::uint32_t from, const Offer& offer);
   void withdraw();
   bool was_apart() const;
   void forget_cluster();

@@ -220,15 +220,22 @@ void Replica::miss(const std::vector<std::uint32_t>& silent) {
   }
 }
 
-void Replica::exclude(std::uint32_t id, Activity activity) {
+void Replica::exclude(std::uint32_t id, const Offer& offer) {
+  constexpr int kFirstLevelWithStarted = 4;
   depart({id});
   const std::string name = cib::name_of_node(document(), id);
-  if (name.empty() || (nodes().down().contains(id) && activity != Activity::some)) {
+  if (name.empty()) {
     return;
   }
-  if (activity == Activity::none && !cib::may_run_resources(document(), name)) {
+  std::vector<std::string> active = offer.started;
+  for (cib::ActiveResource& each : cib::active_resources(document(), name)) {
+    active.push_back(std::move(each.resource));
+  }
+  const bool is_known = offer.level >= kFirstLevelWithStarted ||
+                        (nodes().down().contains(id) && offer.seniority.empty());
+  if (is_known && cib::without_fence_devices(document(), std::move(active)).empty()) {
     parts_->nodes.take_as_down({id, name});
-    cib::set_transient_attribute(parts_->cib.document(), name, "maintenance", std::nullopt);
+    parts_->evidence.forget_history(name);
     parts_->attributes.forget(name);
     take_as_gone(id, {.name = name, .session = {}, .leaving = true});
   } else if (!nodes().lost().contains(id)) {

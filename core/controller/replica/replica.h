@@ -20,9 +20,6 @@
 
 namespace mainstay::controller {
 
-/// What the offer of a node shows of its resources.
-enum class Activity : std::uint8_t { none, unknown, some };
-
 class Replica {
  public:
   explicit Replica(cib::Document document, const cib::Accepted& accepted = {},
@@ -73,7 +70,7 @@ class Replica {
   /// it is treated as lost.
   void miss(const std::vector<std::uint32_t>& silent);
   /// A node whose release is too old. It is down if it runs nothing, and otherwise a lost daemon.
-  void exclude(std::uint32_t id, Activity activity);
+  void exclude(std::uint32_t id, const Offer& offer);
   /// See RemoteNodes::learn_of_idle().
   void learn_of_idle_remotes(const std::map<std::string, std::string>& nodes) {
     parts_->remotes.learn_of_idle(nodes);

@@ -38,6 +38,7 @@ static void fields(Codec& codec, Offer& offer) {
   codec.optional("level", offer.level);
   codec.optional("cluster_level", offer.cluster_level, offer.cluster_level > kOldestLevel);
   codec.optional("all_nodes", offer.has_all_nodes);
+  codec.optional("refusal", offer.is_refusal);
   cib::Accepted accepted = offer.accepted;
   accepted.ring |= offer.cluster_level > kOldestLevel ? kOutranksPrevious : 0;
   codec.added("accepted", accepted);

@@ -59,6 +59,7 @@ struct Offer {
   bool is_forced = false;     ///< its cluster runs with a quorum that an administrator has forced
   int cluster_level = kOldestLevel;  ///< of the offered state
   bool has_all_nodes = false;        ///< all nodes of its corosync.conf are members of the view
+  bool is_refusal = false;  ///< It only answers a member that is too old, and belongs to no round.
 };
 
 /// An offer with a higher cluster_level must win even as the previous release ranks offers. That
