@@ -17,7 +17,8 @@ namespace {
 constexpr const char* kUsage =
     "usage: simulation_generated [--first=SEED] [--count=N] [--max-failures=N] [--promise=NAME]\n"
     "                            [--with=TEXT] [--no-shrink] [--trace] [--save-inputs=DIR]\n"
-    "                            [--seeds=N] [--line=N] [--fingerprint] [--tally] [FILE]...\n";
+    "                            [--seeds=N] [--line=N] [--fingerprint] [--level=N] [--tally]\n"
+    "                            [FILE]...\n";
 constexpr std::size_t kMaxFileSize = 65'536;
 
 /// The scenario that is running, for the report of a crash.
@@ -103,7 +104,8 @@ class Search {
                         {.trace = trace,
                          .input_directory = saves ? options_.at("save-inputs") : "",
                          .fingerprint = fingerprint,
-                         .promise = options_.contains("promise") ? options_.at("promise") : ""});
+                         .promise = options_.contains("promise") ? options_.at("promise") : "",
+                         .level = static_cast<int>(number("level", controller::kLevel))});
   }
 
   void check(Scenario scenario, const std::string& source) {
@@ -145,9 +147,9 @@ class Search {
 };
 
 int run_program(const Args& args) {
-  const std::set<std::string> known = {"first",     "count", "max-failures", "promise",
-                                       "no-shrink", "trace", "with",         "save-inputs",
-                                       "seeds",     "line",  "fingerprint",  "tally"};
+  const std::set<std::string> known = {
+      "first",       "count", "max-failures", "promise",     "no-shrink", "trace", "with",
+      "save-inputs", "seeds", "line",         "fingerprint", "tally",     "level"};
   Options options;
   Args files;
   for (const std::string& arg : args) {

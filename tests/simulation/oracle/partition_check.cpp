@@ -15,10 +15,10 @@ namespace {
 
 Check check_member(World& world, const NodeSet& members, const Node& member) {
   const bool is_upgraded = std::ranges::all_of(world.corosync.nodelist(), [&](NodeId id) {
-    return members.contains(id) && world.node(id).daemon->level() == controller::kLevel;
+    return members.contains(id) && world.node(id).daemon->level() == world.options.level;
   });
   const controller::ClusterInfo info = member.controller()->info();
-  if (is_upgraded && info.level < controller::kLevel) {
+  if (is_upgraded && info.level < world.options.level) {
     return {"recovery", {}, member.name + " uses an older protocol level than all nodes support"};
   }
   return {"recovery", kAnyResource,

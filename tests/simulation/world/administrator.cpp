@@ -70,7 +70,7 @@ void Administrator::run(Node& node, const Args& args) {
   if (node.is_remote()) {
     run_on_remote(node, args);
   } else if (args[0] == "install") {
-    node.level = args.at(1) == "current" ? controller::kLevel : std::stoi(args[1]);
+    node.level = args.at(1) == "current" ? world_.options.level : std::stoi(args[1]);
   } else if (node.is_up() && world_.corosync.is_listed(node.id)) {
     remember_undo(node.id, args);
     execute(node, args, [] {});
@@ -141,7 +141,7 @@ void Administrator::execute(Node& node, const Args& args, const std::function<vo
       each.restart_daemon();
     }
   } else if (args[0] == "restart" || args[0] == "upgrade") {
-    node.level = args[0] == "upgrade" ? controller::kLevel : node.level;
+    node.level = args[0] == "upgrade" ? world_.options.level : node.level;
     node.restart_daemon();
   } else if (args == Args{"stop"}) {
     on_stopped(node);
@@ -285,7 +285,7 @@ bool Administrator::repair_node(Node& node) {
     } else if (world_.oracle.was_fenced(node.id)) {
       node.reset();  // It has left because the cluster fenced it.
     }
-  } else if (node.level != controller::kLevel) {
+  } else if (node.level != world_.options.level) {
     upgrade(node);
   } else {
     return is_member(node) && world_.corosync.is_quorate(node.id);

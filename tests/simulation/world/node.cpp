@@ -19,10 +19,11 @@ std::string store_path(const std::string& file) {
   return formatted("{}/{}", kStoreDirectory, file);
 }
 
-int installed_level(const Scenario& scenario, NodeId id) {
+int installed_level(const World& world, NodeId id) {
+  const Scenario& scenario = world.scenario;
   const bool is_old = scenario.has("old-level") && id >= scenario.number("old-from", 1) &&
                       id <= node_count(scenario);
-  return is_old ? static_cast<int>(scenario.number("old-level", 0)) : controller::kLevel;
+  return is_old ? static_cast<int>(scenario.number("old-level", 0)) : world.options.level;
 }
 
 }  // namespace
@@ -31,7 +32,7 @@ Node::Node(World& world, NodeId number)
     : id(number),
       name(node_name(number)),
       watchdog(world, *this),
-      level(installed_level(world.scenario, number)),
+      level(installed_level(world, number)),
       world_(world) {
   disk.install(store_path("cib.xml"), "");
   overwrite_store("");

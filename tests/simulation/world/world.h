@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "core/base/format.h"
+#include "core/controller/wire/features.h"
 #include "tests/simulation/generator/random.h"
 #include "tests/simulation/generator/scenario.h"
 #include "tests/simulation/oracle/action_log.h"
@@ -32,6 +33,7 @@ struct RunOptions {
   std::string input_directory = {};      ///< Receives the scheduler's inputs, unless it is empty.
   std::uint64_t* fingerprint = nullptr;  ///< If set, every effect of every node changes it.
   std::string promise = {};              ///< If set, the oracle ignores the other promises.
+  int level = controller::kLevel;        ///< The protocol level of the newest release.
 };
 
 struct World {
