@@ -35,7 +35,7 @@ function(mainstay_label label)
   return(PROPAGATE labelled)
 endfunction()
 
-mainstay_label(quick "unit_.*" golden_scheduler "simulation_(written|remote_situations|found|options|store_crash)" component_standalone)
+mainstay_label(quick "unit_.*" golden_scheduler "simulation_(written|remote_situations|options|store_crash)" component_standalone)
 
 # mainstay_tests_of(<directory>... TESTS <regular expression>...)
 file(GLOB untested RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/core/*/CMakeLists.txt ${CMAKE_SOURCE_DIR}/plugins/*/CMakeLists.txt)
