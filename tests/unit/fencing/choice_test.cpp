@@ -41,6 +41,19 @@ std::vector<std::string> life(Fencing& fencing, const FencingConfig& config, con
   }
 }
 
+/// The same for the steps that follow a reboot that has succeeded.
+std::vector<std::string> power_on(Fencing& reboot, const FencingConfig& config,
+                                  const World& world) {
+  std::vector<std::string> tried;
+  for (Next step = next_power_on(reboot, config); std::holds_alternative<Attempt>(step);
+       step = next_power_on(reboot, config)) {
+    Attempt& attempt = reboot.attempts.emplace_back(std::get<Attempt>(step));
+    tried.push_back(attempt.action + " " + attempt.device + "@" + attempt.executor);
+    attempt.outcome = world(attempt);
+  }
+  return tried;
+}
+
 Outcome good(const Attempt&) {
   return Outcome::succeeded;
 }
@@ -103,15 +116,13 @@ TEST(FencingChoice, ARebootSucceedsWhenTheTargetIsOffAndEachNodeTriesToSwitchItO
   Next end;
   EXPECT_THAT(life(fencing, config, good, end), ElementsAre("off a@node3", "off b@node1"));
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
-  std::vector<std::string> tried;
-  for (end = next_power_on(fencing, config); std::holds_alternative<Attempt>(end);
-       end = next_power_on(fencing, config)) {
-    Attempt& attempt = fencing.attempts.emplace_back(std::get<Attempt>(end));
-    tried.push_back(attempt.action + " " + attempt.device + "@" + attempt.executor);
-    attempt.outcome = attempt.device == "a" ? Outcome::failed : Outcome::succeeded;
-  }
-  EXPECT_THAT(tried, ElementsAre("on a@node3", "on a@node1", "on b@node1"));
-  EXPECT_EQ(end, Next(Failed{"a from node3: failed; a from node1: failed"}));
+  const auto only_b = [](const Attempt& it) {
+    return it.device == "a" ? Outcome::failed : Outcome::succeeded;
+  };
+  EXPECT_THAT(power_on(fencing, config, only_b),
+              ElementsAre("on a@node3", "on a@node1", "on b@node1"));
+  EXPECT_EQ(next_power_on(fencing, config),
+            Next(Failed{"a from node3: failed; a from node1: failed"}));
 }
 
 TEST(FencingChoice, ALaterOffCancelsThePowerOn) {
@@ -183,8 +194,8 @@ TEST(FencingChoice, TheNextLevelFollowsWhereOneDeviceFails) {
     return it.device == "ipmi" ? Outcome::failed : Outcome::succeeded;
   };
   EXPECT_THAT(life(fencing, config, dead_bmc, end),
-              ElementsAre("reboot ipmi@node1", "off pdu1@node1", "off pdu2@node3", "on pdu1@node1",
-                          "on pdu2@node3"));
+              ElementsAre("reboot ipmi@node1", "off pdu1@node1", "off pdu2@node3"));
+  EXPECT_THAT(power_on(fencing, config, good), ElementsAre("on pdu1@node1", "on pdu2@node3"));
   EXPECT_TRUE(std::holds_alternative<Succeeded>(end));
   const auto half = [](const Attempt& it) {
     return it.device == "pdu1" ? Outcome::succeeded : Outcome::failed;
@@ -203,13 +214,13 @@ TEST(FencingChoice, ThatATargetDoesNotComeBackOnIsNoFailure) {
   const auto no_on = [](const Attempt& it) {
     return it.action == "on" ? Outcome::timed_out : Outcome::succeeded;
   };
-  EXPECT_EQ(life(fencing, config, no_on, end).size(), 4U);
+  EXPECT_EQ(life(fencing, config, no_on, end).size(), 2U);
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
   FencingConfig stays = config;
   stays.devices[0].parameters["pcmk_reboot_action"] = "off";
   fencing = reboot();
-  EXPECT_THAT(life(fencing, stays, good, end),
-              ElementsAre("off a@node1", "off b@node1", "on b@node1"));
+  EXPECT_THAT(life(fencing, stays, good, end), ElementsAre("off a@node1", "off b@node1"));
+  EXPECT_THAT(power_on(fencing, stays, good), ElementsAre("on b@node1"));
 }
 
 TEST(FencingChoice, WhatWasAskedForOffIsNotDoneWithAReboot) {
@@ -288,7 +299,8 @@ TEST(FencingChoice, ARebootByFabricDevicesLeavesThemOff) {
   Fencing fencing = reboot();
   Next end;
   EXPECT_THAT(life(fencing, config, good, end),
-              ElementsAre("off a@node1", "off b@node1", "off pdu@node1", "on pdu@node1"));
+              ElementsAre("off a@node1", "off b@node1", "off pdu@node1"));
+  EXPECT_THAT(power_on(fencing, config, good), ElementsAre("on pdu@node1"));
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
 }
 
