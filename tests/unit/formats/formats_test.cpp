@@ -409,7 +409,8 @@ TEST(Formats, Snapshots) {
 
 /// The members of a new cluster compare this digest.
 TEST(Formats, TheDigestOfAStartingNode) {
-  EXPECT_EQ(Replica(test::Cib{.epoch = 1, .nodes = test::nodes(2)}.document()).digest(), 0U);
+  EXPECT_EQ(Replica(test::Cib{.epoch = 1, .nodes = test::nodes(2)}.document()).digest(),
+            6674339483358204779U);
 }
 
 TEST(Formats, ASnapshotWithAnUnknownStateOfARemoteNodeIsRefused) {
