@@ -42,9 +42,9 @@ def test_upgraded_node_withdraws_from_a_cluster_that_admits_an_older_node(cluste
     cluster.type_until("node1", "mainstay status", code=None, expect=f"node3 runs a release of mainstay before {PREVIOUS_RELEASE}")
     assert_nothing_happens(cluster, before, "on-node1", seconds=LOST_DAEMON_TIMEOUT_S + 90)
 
-    cluster.chapter("It rejoins when the older node has stopped")
-    cluster.type("node3", "mainstay cluster stop")
-    cluster.shows(online(NODES[:2]), r"on-node1\s.*Started node1", r"on-node3\s.*Started")
+    cluster.chapter("It rejoins when the older node has the previous release")
+    install("node3", PREVIOUS_RELEASE)
+    cluster.shows(online(NODES), *(rf"on-{node}\s.*Started {node}" for node in NODES))
     assert_nothing_happens(cluster, before, "on-node1", seconds=0)
 
 
