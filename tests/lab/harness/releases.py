@@ -24,7 +24,8 @@ def released_debs(directory: str, release: str, names=("mainstay",)) -> list[str
 
 def apt_install(host: Host, debs: list[str]) -> str:
     """Copies the packages to the host, and returns the command that installs them."""
-    return f"apt-get install --yes --allow-downgrades --no-install-recommends {' '.join(copy_in(host, debs))}"
+    without_archive = "-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=/dev/null"  # Its lists take seconds to read.
+    return f"apt-get {without_archive} install --yes --allow-downgrades --no-install-recommends {' '.join(copy_in(host, debs))}"
 
 
 def running_version(unit: str = "mainstayd") -> str:

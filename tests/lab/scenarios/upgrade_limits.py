@@ -13,7 +13,7 @@ ALL_DEBS = ["mainstay", "mainstay-agent-libvirt", "mainstay-agent-mariadb", "mai
             "mainstay-pcs", "mainstay-remote"]
 BOTH_WAYS = (f"Upgrade all nodes to {PREVIOUS_RELEASE} first", "Stop the cluster on all nodes")
 PACKAGE_STATES = "dpkg-query --show --showformat='${Package} ${Version} ${db:Status-Status}\\n' 'mainstay*' | grep -v not-installed"
-LOST_DAEMON_TIMEOUT_S = 5
+LOST_DAEMON_TIMEOUT_S = 15  # With a much shorter one, a restart of the daemon moves its resources.
 
 
 def online(nodes):
@@ -30,7 +30,7 @@ def role_changes(cluster, resource=""):
             for line in host.run(f"grep -sE '^(start|stop) {resource}' {ACTIONS}", check=False).out.splitlines()]
 
 
-def assert_nothing_happens(cluster, before, resource="", seconds=5 * LOST_DAEMON_TIMEOUT_S):
+def assert_nothing_happens(cluster, before, resource="", seconds=2 * LOST_DAEMON_TIMEOUT_S):
     """No event shows that a fencing does not happen, so this waits beyond lost-daemon-timeout and dc-deadtime."""
     time.sleep(seconds)
     cluster.claim(not cluster.lab.bmcs.switched, "no node was fenced")
