@@ -101,18 +101,7 @@ void Join::change_view(const model::View& view) {
   if (cluster != nullptr) {
     log_host_changes(before);
   }
-  const auto names = [this](const auto& nodes) {
-    std::vector<std::string> all;
-    all.reserve(nodes.size());
-    for (const model::Node& node : nodes) {
-      all.push_back(node_.name_of(node.id));
-    }
-    return join(all, " ");
-  };
-  node_.note(LogLevel::notice, "membership_changed", "cluster membership changed",
-             {{"members", names(node_.view().members)},
-              {"hosts", names(node_.view().hosts)},
-              {"quorum", node_.view().quorate ? "yes" : "no"}});
+  log_view();
   after_gap ? parts_.dc.replan() : parts_.dc.view_changed(before);
   // The level changes only in a round, and the last missing node may have been removed.
   const bool may_rise = cluster != nullptr && node_.replica().level() < level_ && has_all_nodes();
@@ -244,6 +233,21 @@ std::vector<std::string> Join::started_to_offer() const {
     }
   }
   return {names.begin(), names.end()};
+}
+
+void Join::log_view() {
+  const auto names = [this](const auto& nodes) {
+    std::vector<std::string> all;
+    all.reserve(nodes.size());
+    for (const model::Node& node : nodes) {
+      all.push_back(node_.name_of(node.id));
+    }
+    return join(all, " ");
+  };
+  node_.note(LogLevel::notice, "membership_changed", "cluster membership changed",
+             {{"members", names(node_.view().members)},
+              {"hosts", names(node_.view().hosts)},
+              {"quorum", node_.view().quorate ? "yes" : "no"}});
 }
 
 /// Every member logs the changes of its own view.
@@ -477,6 +481,12 @@ void Join::conclude_round(const std::vector<std::uint32_t>& silent) {
     lose_round(result, unsynced_nodes);
     return;
   }
+  win_round(result, exclusion, silent, unsynced_nodes);
+}
+
+void Join::win_round(const SyncResult& result, const Exclusion& exclusion,
+                     const std::vector<std::uint32_t>& silent,
+                     const std::vector<std::uint32_t>& unsynced_nodes) {
   Result<Predecessor::Resumed> state = result.resumes ? parts_.predecessor.take_state() : Error{};
   if (result.resumes && !state) {
     begin_round(ballot_ + 1);  // The next offer is without that state.

@@ -84,6 +84,7 @@ class Join {
   bool can_resume() const;
   Offer make_offer() const;
   std::vector<std::string> started_to_offer() const;
+  void log_view();
   void log_host_changes(const model::View& before);
   std::uint64_t view_fingerprint() const;
   void conclude_round(const std::vector<std::uint32_t>& silent = {});
@@ -92,6 +93,9 @@ class Join {
   void withdraw();
   bool was_apart() const;
   void forget_cluster();
+  void win_round(const SyncResult& result, const Exclusion& exclusion,
+                 const std::vector<std::uint32_t>& silent,
+                 const std::vector<std::uint32_t>& unsynced_nodes);
   void lose_round(const SyncResult& result, const std::vector<std::uint32_t>& unsynced_nodes);
   void keep_aside_if_diverged(const Replica& cluster, bool was_apart);
   void adopt_foreign_values(const Replica& cluster);
