@@ -103,6 +103,15 @@ void assign_values(CibChange& change, FreshIds& ids, const pugi::xml_node& owner
   require_values(change, owner, set_tag, values);
 }
 
+Result<CibChange> with_overrides_accepted(Result<CibChange> change, bool force) {
+  if (change) {
+    for (AssignedValue& each : change->assigned) {
+      each.is_forced = force && each.element != "primitive";
+    }
+  }
+  return change;
+}
+
 std::string writable_value(const cib::Document& cib, const pugi::xml_node& owner,
                            const char* set_tag, const std::string& name) {
   const cib::Settings settings(cib);

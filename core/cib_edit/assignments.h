@@ -27,6 +27,9 @@ void require_values(CibChange& change, const pugi::xml_node& owner, const char* 
 void assign_values(CibChange& change, FreshIds& ids, const pugi::xml_node& owner,
                    const char* set_tag, const std::string& set_id, const Options& values);
 
+/// For --force on a group, a clone or defaults, whose values are meant to have exceptions.
+Result<CibChange> with_overrides_accepted(Result<CibChange> change, bool force);
+
 /// The effective value among the owner's sets if write_values() can change it, and otherwise "".
 std::string writable_value(const cib::Document& cib, const pugi::xml_node& owner,
                            const char* set_tag, const std::string& name);

@@ -26,7 +26,8 @@ struct AssignedValue {
   std::string owner;    ///< its ID, or the name of a node; empty for a section
   std::string set_tag;
   std::string name;
-  std::string value;  ///< empty: the owner must not set it
+  std::string value;       ///< empty: the owner must not set it
+  bool is_forced = false;  ///< an override is only a warning
 };
 
 /// Edits, and the messages about them.

@@ -41,10 +41,6 @@ bool mentions(const pugi::xml_node& constraint, const Words& resources) {
   }));
 }
 
-pugi::xml_node find_nvpair(const pugi::xml_node& set, const std::string& name) {
-  return set.find_child_by_attribute("nvpair", "name", name.c_str());
-}
-
 /// A name may contain characters that an id may not: "#health-disk" becomes ".health-disk".
 std::string name_in_id(std::string name) {
   const auto is_allowed = [](unsigned char c) {
@@ -263,28 +259,29 @@ void change_nvpairs(cib::Change& change, FreshIds& ids, const pugi::xml_node& se
   auto left = std::distance(set.begin(), set.end());
   cib::Change edits;
   for (const auto& [name, value] : values) {
-    const pugi::xml_node pair = find_nvpair(set, name);
-    cib::Edit edit;
-    if (pair && value.empty()) {
-      edit = removal(pair);
-      --left;
-    } else if (pair) {
-      edit.kind = cib::Edit::Kind::set_attributes;
-      edit.path = path_of(pair);
-      edit.attributes["value"] = value;
-    } else if (!value.empty()) {
+    const std::size_t before = edits.size();
+    for (const pugi::xml_node pair : set.children("nvpair")) {  // A set can repeat a name.
+      if (name != pair.attribute("name").value()) {
+        continue;
+      }
+      if (value.empty()) {
+        edits.push_back(removal(pair));
+        --left;
+      } else {
+        edits.push_back({.kind = cib::Edit::Kind::set_attributes,
+                         .path = path_of(pair),
+                         .attributes = {{"value", value}}});
+      }
+    }
+    if (edits.size() == before && !value.empty()) {
       pugi::xml_document scratch;
       pugi::xml_node fresh = scratch.append_child("nvpair");
       fresh.append_attribute("id") = ids.next(pair_id(set.parent(), id_of(set), name)).c_str();
       fresh.append_attribute("name") = name.c_str();
       fresh.append_attribute("value") = value.c_str();
-      edit.path = path_of(set);
-      edit.xml = xml_text(fresh);
+      edits.push_back({.path = path_of(set), .xml = xml_text(fresh)});
       ++left;
-    } else {
-      continue;
     }
-    edits.push_back(edit);
   }
   if (left == 0 && !edits.empty()) {
     edits = {removal(set)};

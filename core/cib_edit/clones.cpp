@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/tags.h"
@@ -153,6 +154,7 @@ Result<CibChange> clone_resource(const cib::Document& cib, const CloneArguments&
                   "NAME=VALUE. An empty value removes the option",
                   *id));
   }
+  require_values(change, scratch.first_child(), "meta_attributes", arguments.meta);
   remove_element(change.edits, resource);
   cib::Edit edit;
   edit.path = "/cib/configuration/resources";

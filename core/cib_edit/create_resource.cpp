@@ -310,7 +310,7 @@ Result<cib::Edit> creation(const cib::Document& cib, const CreateArguments& argu
                            const model::AgentName& agent, const agent::AgentInfo* metadata) {
   pugi::xml_document scratch;
   append_primitive(scratch.root(), arguments, agent, metadata);
-  if (arguments.disabled && !arguments.clone) {
+  if (arguments.disabled && (!arguments.clone || arguments.meta.contains("target-role"))) {
     disable(scratch.first_child());
   }
   cib::Edit edit;
@@ -484,6 +484,15 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
     return edit.error();
   }
   change.edits.push_back(*edit);
+  if (arguments.clone) {
+    const std::string clone = *clone_id(cib, arguments.id, arguments.clone_id, arguments.is_master);
+    for (const auto& [name, value] : arguments.clone_meta) {
+      if (!arguments.disabled || name != "target-role") {
+        change.assigned.push_back(
+            {"clone", clone, "meta_attributes", name, value, arguments.force});
+      }
+    }
+  }
   const Strings shared = newly_shared_addresses(cib, change.edits);
   change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
   change.expected = {

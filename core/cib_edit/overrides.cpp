@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include <pugixml.hpp>
@@ -74,6 +75,11 @@ std::string owner_text(std::string_view element, const std::string& id) {
                     : formatted("{} '{}'", element == "primitive" ? "resource" : element, id);
 }
 
+std::string owner_text(const pugi::xml_node& owner) {
+  return owner_text(owner.name(),
+                    owner.attribute("uname").as_string(owner.attribute("id").value()));
+}
+
 /// The effective value for one resource, or on one node, if it is not the wanted one.
 struct Deviation {
   std::string name;
@@ -119,7 +125,36 @@ class OverrideSearch {
                      !std::ranges::all_of(parts, deviates) && !is_protective(wanted));
   }
 
+  /// The other owners that refer to the set which provides the value.
+  Strings sharers(const AssignedValue& wanted) {
+    if (!referrers_) {
+      index_referrers();
+    }
+    const pugi::xml_node owner = referrers_->empty() ? pugi::xml_node() : owner_of(wanted);
+    Strings others;
+    if (owner && !wanted.value.empty()) {
+      const auto [first, last] = referrers_->equal_range(
+          cib::value_in(read(origins_, wanted, owner, nullptr), wanted.name));
+      for (const pugi::xml_node& other : std::ranges::subrange(first, last) | std::views::values) {
+        if (other != owner) {
+          others.push_back(owner_text(other));
+        }
+      }
+    }
+    return others;
+  }
+
  private:
+  void index_referrers() {
+    referrers_.emplace();
+    cib_.root().child("configuration").find_node([this](const pugi::xml_node& each) {
+      if (const pugi::xml_attribute reference = each.attribute("id-ref")) {
+        referrers_->emplace(reference.value(), each.parent());
+      }
+      return false;
+    });
+  }
+
   /// Null for an ID in the status section, and for an attribute of the resource's own element.
   pugi::xml_node set_named(const std::string& id) const {
     const pugi::xml_node found = sets_.find(id);
@@ -243,7 +278,8 @@ class OverrideSearch {
     if (!set && wanted.element == "node" &&
         cib::transient_attribute(cib_, wanted.owner, found.name)) {
       return {"the transient attribute " + pair,
-              formatted("crm_attribute --node {} --name {} --lifetime reboot --delete",
+              formatted("/usr/libexec/mainstay/crm/crm_attribute --node {} --name {} --lifetime "
+                        "reboot --delete",
                         wanted.owner, found.name)};
     }
     const std::string edit = "mainstay cluster edit";
@@ -251,18 +287,23 @@ class OverrideSearch {
       return {pair, edit};
     }
     const std::string place =
-        formatted("{} in the set '{}' of {}", pair, found.set_id,
-                  owner_text(holder.name(),
-                             holder.attribute("uname").as_string(holder.attribute("id").value())));
-    if (set.child("rule")) {
-      return {place + ", whose rule applies now,", edit};
+        formatted("{} in the set '{}' of {}{}", pair, found.set_id, owner_text(holder),
+                  set.child("rule") ? ", whose rule applies now," : "");
+    if (cib::is_one_of(holder.name(), {"rsc_defaults", "op_defaults"})) {
+      return {place, formatted("mainstay resource {}defaults set update {} meta {}=VALUE",
+                               holder.name() == std::string_view("op_defaults") ? "op " : "",
+                               found.set_id, found.name)};
     }
-    const bool is_relative = is_resource(holder) && wanted.set_tag == "meta_attributes" &&
-                             id_of(holder) != wanted.owner && resources_.contains(wanted.owner) &&
-                             outermost(holder) == outermost(resources_.at(wanted.owner));
-    return {place, is_relative
+    return {place, is_by_relative(wanted, found) && !set.child("rule")
                        ? formatted("mainstay resource meta {} {}=", id_of(holder), found.name)
                        : edit};
+  }
+
+  bool is_by_relative(const AssignedValue& wanted, const Deviation& found) const {
+    const pugi::xml_node holder = set_named(found.set_id).parent();
+    return is_resource(holder) && wanted.set_tag == "meta_attributes" &&
+           id_of(holder) != wanted.owner && resources_.contains(wanted.owner) &&
+           outermost(holder) == outermost(resources_.at(wanted.owner));
   }
 
   Override described(const AssignedValue& wanted, const Deviation& found, bool is_partial) const {
@@ -270,7 +311,7 @@ class OverrideSearch {
     const std::string owner = owner_text(wanted.element, wanted.owner);
     const std::string pair = shown_pair(wanted.name, wanted.value);
     std::string text;
-    if (is_partial) {
+    if (is_partial || wanted.is_forced) {
       text = formatted("{} overrides {} of {}{}. Change that value with: {}", cause, pair, owner,
                        found.scope, command);
     } else if (wanted.value.empty()) {
@@ -282,7 +323,8 @@ class OverrideSearch {
     }
     return {.set_id = set_named(found.set_id) ? found.set_id : "",
             .name = found.name,
-            .is_partial = is_partial,
+            .is_partial = is_partial || wanted.is_forced,
+            .is_by_relative = is_by_relative(wanted, found),
             .text = text};
   }
 
@@ -292,6 +334,7 @@ class OverrideSearch {
   cib::Settings origins_;
   cib::ReferenceIndex sets_;
   std::map<std::string_view, pugi::xml_node> resources_;
+  std::optional<std::multimap<std::string, pugi::xml_node>> referrers_;  ///< by id-ref
 };
 
 }  // namespace
@@ -328,6 +371,14 @@ Result<Strings> check_assignments(const Snapshot& at, const cib::Document& after
   }
   if (!errors.empty()) {
     return fail(Errc::conflict, join(errors, "\nError: "));
+  }
+  OverrideSearch search(after, nullptr);
+  for (const AssignedValue& each : assigned) {
+    if (const Strings others = search.sharers(each); !others.empty()) {
+      warnings.push_back(formatted("{} of {} also applies to {}, because an id-ref shares the set",
+                                   shown_pair(each.name, each.value),
+                                   owner_text(each.element, each.owner), join(others, ", ")));
+    }
   }
   return warnings;
 }

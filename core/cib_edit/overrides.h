@@ -18,7 +18,8 @@ struct Override {
   std::string name{};          ///< in that set
   /// The value applies on other nodes or to other members, and the exception does no harm.
   bool is_partial = false;
-  std::string text{};  ///< names the overriding setting and the remedy
+  bool is_by_relative = false;  ///< by a member of the resource, or by its group or clone
+  std::string text{};           ///< names the overriding setting and the remedy
 };
 
 /// `after`: the CIB with the change. `cluster` is null for a file.
@@ -26,8 +27,8 @@ std::vector<Override> find_overrides(const cib::Document& after,
                                      const std::vector<AssignedValue>& assigned,
                                      const ipc::ClusterStatus* cluster);
 
-/// `after`: the CIB of `at` with the change. Returns the partial overrides as warnings. Errors:
-/// conflict for any other override.
+/// `after`: the CIB of `at` with the change. Returns warnings about partial and forced overrides,
+/// and about other owners that share a changed set. Errors: conflict for any other override.
 Result<Strings> check_assignments(const Snapshot& at, const cib::Document& after,
                                   const std::vector<AssignedValue>& assigned);
 

@@ -16,6 +16,7 @@
 #include "core/cib_edit/mistakes.h"
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/option_check.h"
+#include "core/cib_edit/overrides.h"
 #include "core/cib_edit/tags.h"
 #include "core/model/policies.h"
 
@@ -130,6 +131,45 @@ std::vector<pugi::xml_node> with_members(const pugi::xml_node& resource) {
   return all;
 }
 
+PauseState pause_state_of(const cib::Document& cib, const pugi::xml_node& resource) {
+  return {writable_value(cib, resource, "meta_attributes", "target-role"),
+          writable_value(cib, resource, "meta_attributes", kPauseMark)};
+}
+
+/// Removes the `cleared` options from the targets, so that the resources have the default `value`
+/// of the option `name`. A resource gets that value itself if it would inherit another one from the
+/// defaults, a template or an id-ref.
+CibChange reset_meta(const cib::Document& cib, const std::vector<pugi::xml_node>& resources,
+                     const std::vector<pugi::xml_node>& targets, const std::string& name,
+                     const std::string& value, Options cleared = {}) {
+  std::set<pugi::xml_node> inheriting;
+  const auto build = [&] {
+    CibChange change;
+    FreshIds fresh(cib);
+    std::set<pugi::xml_node> done;
+    for (const pugi::xml_node target : targets) {
+      if (done.insert(target).second) {
+        cleared[name] = inheriting.contains(target) ? value : "";
+        write_meta(change, fresh, target, cleared);
+      }
+    }
+    for (const pugi::xml_node resource : resources) {
+      require_values(change, resource, "meta_attributes", {{name, value}});
+    }
+    return change;
+  };
+  CibChange change = build();
+  cib::Document after = cib;
+  if (change.edits.empty() || after.apply(change.edits, {}, WallTime{})) {
+    for (const Override& each : find_overrides(after, change.assigned, nullptr)) {
+      if (!each.is_partial && !each.is_by_relative) {
+        inheriting.insert_range(with_surroundings(resources[each.assignment], false));
+      }
+    }
+  }
+  return inheriting.empty() ? change : build();
+}
+
 }  // namespace
 
 Result<CibChange> update_resource(const cib::Document& cib, const CreateArguments& arguments,
@@ -209,24 +249,20 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids)
   if (!resources) {
     return resources.error();
   }
-  CibChange change;
-  FreshIds fresh(cib);
-  std::vector<pugi::xml_node> done;
+  std::vector<pugi::xml_node> targets;
+  for (const pugi::xml_node resource : *resources) {
+    targets.append_range(with_surroundings(resource, false));
+    for (const pugi::xml_node member : with_members(resource)) {
+      const bool is_content = member.parent() == resource && !is_kind(resource, "group");
+      if (is_content || has_writable_value(member, "meta_attributes", kPauseMark)) {
+        targets.push_back(member);
+      }
+    }
+  }
+  CibChange change =
+      reset_meta(cib, *resources, targets, "target-role", "Started", {{kPauseMark, ""}});
   for (const pugi::xml_node resource : *resources) {
     change.expected.push_back({id_of(resource), Expectation::Kind::runs});
-    require_values(change, resource, "meta_attributes", {{"target-role", "Started"}});
-    auto targets = with_surroundings(resource, false);
-    if (is_kind(resource, "clone") || is_kind(resource, "master") || is_kind(resource, "bundle")) {
-      if (const auto inner = resource.find_child(is_resource)) {
-        targets.push_back(inner);
-      }
-    }
-    for (const pugi::xml_node target : targets) {
-      if (!std::ranges::contains(done, target)) {
-        done.push_back(target);
-        write_meta(change, fresh, target, {{"target-role", ""}, {kPauseMark, ""}});
-      }
-    }
   }
   change.warnings = newly_shared_addresses(cib, change.edits);
   return change;
@@ -244,10 +280,11 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
   for (const pugi::xml_node resource : *resources) {
     write_meta(change, fresh, resource, {{"target-role", "Stopped"}, {kPauseMark, ""}});
     require_values(change, resource, "meta_attributes", {{"target-role", "Stopped"}});
-    // crmsh leaves this role in members. It is the default, so its removal loses nothing.
+    // crmsh leaves these roles in members. They limit nothing, so their removal loses nothing.
     for (const pugi::xml_node member : with_members(resource)) {
+      const model::Role role = model::parse_role(pause_state_of(cib, member).role);
       if (!std::ranges::contains(*resources, member) &&
-          model::parse_role(pause_state_of(cib, member).role) == model::Role::started &&
+          (role == model::Role::started || role == model::Role::promoted) &&
           freed.insert(member).second) {
         write_meta(change, fresh, member, {{"target-role", ""}});
       }
@@ -259,9 +296,14 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
   return change;
 }
 
-PauseState pause_state_of(const cib::Document& cib, const pugi::xml_node& resource) {
-  return {writable_value(cib, resource, "meta_attributes", "target-role"),
-          writable_value(cib, resource, "meta_attributes", kPauseMark)};
+PauseStates pause_states_of(const cib::Document& cib, const pugi::xml_node& resource) {
+  PauseStates states;
+  for (const pugi::xml_node member : with_members(resource)) {
+    if (PauseState state = pause_state_of(cib, member); member == resource || !state.role.empty()) {
+      states.emplace(id_of(member), std::move(state));
+    }
+  }
+  return states;
 }
 
 Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
@@ -272,20 +314,25 @@ Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
   }
   CibChange change;
   FreshIds fresh(cib);
+  PauseStates states;
   for (const pugi::xml_node resource : *resources) {
-    write_meta(change, fresh, resource, paused(pause_state_of(cib, resource), procedure).values());
+    states.merge(pause_states_of(cib, resource));
     require_values(change, resource, "meta_attributes", {{"target-role", kPausedRole}});
+  }
+  for (const auto& [id, state] : states) {
+    write_meta(change, fresh, find_resource(cib, id), paused(state, procedure).values());
   }
   change.warnings = loss_of_fencing(cib, ids);
   return change;
 }
 
-CibChange resume_resource(const cib::Document& cib, const std::string& id,
-                          const PauseState& before) {
+CibChange resume_resources(const cib::Document& cib, const PauseStates& before) {
   CibChange change;
   FreshIds fresh(cib);
-  if (const pugi::xml_node resource = find_resource(cib, id)) {
-    write_meta(change, fresh, resource, resumed(pause_state_of(cib, resource), before).values());
+  for (const auto& [id, state] : before) {
+    if (const pugi::xml_node resource = find_resource(cib, id)) {
+      write_meta(change, fresh, resource, resumed(pause_state_of(cib, resource), state).values());
+    }
   }
   return change;
 }
@@ -295,20 +342,13 @@ Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids,
   if (!resources) {
     return resources.error();
   }
-  CibChange change;
-  FreshIds fresh(cib);
-  std::vector<pugi::xml_node> done;
+  std::vector<pugi::xml_node> targets;
   for (const pugi::xml_node resource : *resources) {
-    require_values(change, resource, "meta_attributes", {{"is-managed", "true"}});
-    auto targets = with_surroundings(resource, true);
-    const auto members = with_members(resource);
-    targets.insert(targets.end(), members.begin(), members.end());
-    for (const pugi::xml_node target : targets) {
-      if (!std::ranges::contains(done, target)) {
-        done.push_back(target);
-        write_meta(change, fresh, target, {{"is-managed", ""}});
-      }
-    }
+    targets.append_range(with_surroundings(resource, true));
+    targets.append_range(with_members(resource));
+  }
+  CibChange change = reset_meta(cib, *resources, targets, "is-managed", "true");
+  for (const pugi::xml_node resource : *resources) {
     if (monitors) {
       enable_monitors(change, resource, true);
     }

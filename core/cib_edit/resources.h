@@ -2,6 +2,9 @@
 // Changes of resources that exist: update, meta, enable, disable, delete.
 #pragma once
 
+#include <map>
+#include <string>
+
 #include "core/cib_edit/create_resource.h"
 #include "core/cib_edit/procedure_marks.h"
 
@@ -19,13 +22,14 @@ Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const O
 Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids);
 Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids);
 
-PauseState pause_state_of(const cib::Document& cib, const pugi::xml_node& resource);
+/// By ID: a resource, and those of its members whose own target role would override a pause.
+using PauseStates = std::map<std::string, PauseState>;
+PauseStates pause_states_of(const cib::Document& cib, const pugi::xml_node& resource);
 /// Disables the resources for a procedure; see paused().
 Result<CibChange> pause_resources(const cib::Document& cib, const Strings& ids,
                                   const char* procedure);
-/// Restores the previous target role, unless another command has set one since.
-CibChange resume_resource(const cib::Document& cib, const std::string& id,
-                          const PauseState& before);
+/// Restores each previous target role, unless another command has set one since.
+CibChange resume_resources(const cib::Document& cib, const PauseStates& before);
 
 /// Meta attribute is-managed; with `monitors` their monitors are switched, too.
 Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids, bool monitors);

@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
@@ -35,11 +36,15 @@ Strings resource_names(const cib::Document& cib) {
 std::string attributes_text(const cib::Document& cib, cib_edit::AttributePlace::Section section,
                             const Strings& owners, const std::string& only) {
   std::string text = formatted("{}:\n", heading_of(section));
+  const cib::Settings settings(cib);
+  const bool is_of_resources = section == cib_edit::AttributePlace::Section::capacity;
+  const char* const set_tag =
+      section == cib_edit::AttributePlace::Section::nodes ? "instance_attributes" : "utilization";
   for (const std::string& owner : owners) {
     std::string line;
-    auto attributes = cib_edit::attributes_at(cib, {section, owner, ""}, "");
-    std::ranges::sort(attributes);
-    for (const auto& [name, value] : attributes) {
+    const pugi::xml_node element =
+        is_of_resources ? cib_edit::find_resource(cib, owner) : cib_edit::find_node(cib, owner);
+    for (const auto& [name, value] : settings.values_of(element, set_tag)) {
       line += only.empty() || only == name ? formatted(" {}={}", name, value) : "";
     }
     text += line.empty() ? "" : formatted(" {}:{}\n", owner, line);

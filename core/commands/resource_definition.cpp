@@ -10,6 +10,7 @@
 #include "core/agent_kit/unit_activation.h"
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/clones.h"
 #include "core/cib_edit/resources.h"
@@ -177,7 +178,9 @@ int update_resource(const Invocation& invocation) {
                                  ? promotion_problems(invocation, snapshot->cib, arguments->id)
                                  : Strings();
     return execute(invocation, *snapshot, [&](const Snapshot& at) {
-      return with_warnings(cib_edit::set_meta(at.cib, {arguments->id}, meta), problems);
+      return with_warnings(cib_edit::with_overrides_accepted(
+                               cib_edit::set_meta(at.cib, {arguments->id}, meta), invocation.force),
+                           problems);
     });
   }
   if (primitive && !arguments->parameters.empty()) {
@@ -208,7 +211,8 @@ int make_clone(const Invocation& invocation, const Result<cib_edit::CloneArgumen
   const bool none_promotes =
       problems.size() == cib_edit::primitives_of(cib_edit::find_resource(snapshot->cib, id)).size();
   return execute(invocation, *snapshot, [&](const Snapshot& at) -> Result<CibChange> {
-    auto change = cib_edit::clone_resource(at.cib, *arguments);
+    auto change = cib_edit::with_overrides_accepted(cib_edit::clone_resource(at.cib, *arguments),
+                                                    invocation.force);
     if (change && !problems.empty() && none_promotes && !invocation.force) {
       return fail(Errc::invalid_input, problems.back() + ", use --force to override");
     }

@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/duration.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/bans.h"
 #include "core/cib_edit/bundles.h"
 #include "core/cib_edit/cib_index.h"
@@ -85,7 +86,8 @@ Result<CommandResult> meta(const Snapshot& at, const CommandArgs& request) {
     return usage_error("'resource meta' requires a resource ID and at least one NAME=VALUE");
   }
   const auto values = parse_options(after(request.args, 1));
-  return values ? answer(cib_edit::set_meta(at.cib, {request.args[0]}, *values))
+  return values ? answer(cib_edit::with_overrides_accepted(
+                      cib_edit::set_meta(at.cib, {request.args[0]}, *values), request.force))
                 : usage_error(values.error().context);
 }
 
@@ -280,13 +282,16 @@ struct Defaults {
                           },
                       .commands = [&] { return report::default_commands_text(at.cib, kSection); },
                       .json = [&] { return report::defaults_json(at, kSection); }})
-               : answer(cib_edit::set_defaults(at.cib, kSection, *values));
+               : answer(cib_edit::with_overrides_accepted(
+                     cib_edit::set_defaults(at.cib, kSection, *values), request.force));
   }
   static Result<CommandResult> create(const Snapshot& at, const CommandArgs& request) {
-    return answer(cib_edit::create_default_set(at.cib, kSection, request.args));
+    return answer(cib_edit::with_overrides_accepted(
+        cib_edit::create_default_set(at.cib, kSection, request.args), request.force));
   }
   static Result<CommandResult> update(const Snapshot& at, const CommandArgs& request) {
-    return answer(cib_edit::update_default_set(at.cib, kSection, request.args));
+    return answer(cib_edit::with_overrides_accepted(
+        cib_edit::update_default_set(at.cib, kSection, request.args), request.force));
   }
   static Result<CommandResult> remove(const Snapshot& at, const CommandArgs& request) {
     return request.args.empty()

@@ -239,14 +239,14 @@ int relocate(const Invocation& invocation) {
 struct Pause {
   std::string id;
   std::string node;  ///< empty: everywhere
-  cib_edit::PauseState before;
+  cib_edit::PauseStates before;
 
   Result<CibChange> begin(const cib::Document& cib, const char* mark) const {
     return node.empty() ? cib_edit::pause_resources(cib, {id}, mark)
                         : cib_edit::pause_on(cib, id, node);
   }
   Result<CibChange> end(const cib::Document& cib) const {
-    return node.empty() ? cib_edit::resume_resource(cib, id, before)
+    return node.empty() ? cib_edit::resume_resources(cib, before)
                         : cib_edit::resume_on(cib, id, node);
   }
   std::string way_back() const {
@@ -268,7 +268,7 @@ Result<Pause> pause_for(const Snapshot& snapshot, const Strings& args) {
   const bool is_single = cib::is_one_of(outer.name(), {"primitive", "group"});
   const pugi::xml_node paused = is_single ? named : outer;
   Pause pause{cib_edit::id_of(paused), args.size() == 2 ? args[1] : "",
-              cib_edit::pause_state_of(snapshot.cib, paused)};
+              cib_edit::pause_states_of(snapshot.cib, paused)};
   const auto active = forecast::active_nodes(snapshot.cib, snapshot.now, pause.id);
   if (!active) {
     return active.error();

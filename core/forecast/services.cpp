@@ -68,8 +68,12 @@ bool constraints_allow(const ClusterState& state, int resource, int node, std::s
 }  // namespace
 
 bool is_disabled(const ClusterState& state, const Resource& resource) {
+  const Resource* outermost = &resource;
+  while (outermost->parent >= 0) {
+    outermost = &state.resource(outermost->parent);
+  }
   return resource.target_role == Role::stopped ||
-         (resource.parent >= 0 && is_disabled(state, state.resource(resource.parent)));
+         (outermost->variant == model::Variant::bundle && outermost->target_role == Role::stopped);
 }
 
 bool is_service(const ClusterState& state, const Resource& resource) {

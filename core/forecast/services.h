@@ -51,7 +51,7 @@ void add_provider(const model::ClusterState& state, const model::Resource& insta
 /// The names of the services that are down.
 Strings services_down(const Providers& providers);
 
-/// Whether the resource, or a group or clone around it, has target-role=Stopped.
+/// Whether the resource has or inherits target-role=Stopped, or its containers have.
 bool is_disabled(const model::ClusterState& state, const model::Resource& resource);
 
 /// Whether this is a configured, enabled primitive other than a fence device.

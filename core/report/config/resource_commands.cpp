@@ -120,8 +120,9 @@ std::string creating_commands(PairPrinter& printer, const pugi::xml_node& resour
   }
   const std::string meta = printer.words(resource, "meta_attributes");
   if (kind == "group") {
-    return formatted("{}mainstay resource group add {}{}\n{}", text, id, members,
-                     meta.empty() ? "" : formatted("mainstay resource meta {}{}\n", id, meta));
+    return formatted(
+        "{}mainstay resource group add {}{}\n{}", text, id, members,
+        meta.empty() ? "" : formatted("mainstay resource meta --force {}{}\n", id, meta));
   }
   return formatted("{}mainstay resource {}{} {}{}\n", text,
                    kind == "master" ? "promotable --force" : "clone --force", members, id,

@@ -52,7 +52,7 @@ std::string default_commands_text(const cib::Document& cib, const std::string& s
       continue;
     }
     const std::string pairs = printer.words(scratch, "meta_attributes");
-    text += formatted("mainstay resource {}defaults set create{}{}{}\n",
+    text += formatted("mainstay resource {}defaults set create --force{}{}{}\n",
                       section_name == "op_defaults" ? "op " : "", typed_attributes(set),
                       typed_part("meta", pairs),
                       rule ? typed_part("rule", " " + typed(cib_edit::rule_text(rule))) : "");

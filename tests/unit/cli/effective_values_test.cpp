@@ -11,7 +11,9 @@
 
 #include "core/base/format.h"
 #include "core/base/write_file.h"
+#include "core/cib_edit/assignments.h"
 #include "core/cib_edit/attributes.h"
+#include "core/cib_edit/clones.h"
 #include "core/cib_edit/overrides.h"
 #include "core/cib_edit/resources.h"
 #include "core/client/cib_access.h"
@@ -234,8 +236,9 @@ TEST_F(EffectiveValues, OfAResourceWithRulesAndReferences) {
                 return cib_edit::pause_resources(at.cib, {"A"}, "restart");
               }),
               HasSubstr("'ruled'"));
-  EXPECT_THAT(run("resource enable C"), HasSubstr("set 'shared' of resource 'B'"));
-  EXPECT_EQ(run("resource meta C target-role=Started"), "ok");
+  EXPECT_THAT(run("resource disable B"),
+              AllOf(testing::StartsWith("ok"), HasSubstr("also applies to resource 'C'")));
+  EXPECT_EQ(run("resource enable C"), "ok");
   EXPECT_EQ(resource("C").target_role, model::Role::started);
   EXPECT_EQ(resource("B").target_role, model::Role::stopped);
 }
@@ -293,10 +296,77 @@ TEST_F(EffectiveValues, OfDefaults) {
   EXPECT_EQ(resource("A").stickiness, 100);
   EXPECT_THAT(run("resource defaults set update a meta resource-stickiness=7"),
               HasSubstr("set 'b' of rsc_defaults"));
-  EXPECT_THAT(run("resource manage A"),
-              HasSubstr("is-managed=false in the set 'b' of rsc_defaults"));
+  EXPECT_EQ(run("resource manage A"), "ok");
+  EXPECT_TRUE(resource("A").managed);
   EXPECT_THAT(run("resource op defaults update timeout=90s"),
-              HasSubstr("timeout=20s in the set 'd'"));
+              AllOf(HasSubstr("cannot set"), HasSubstr("timeout=20s in the set 'd'"),
+                    HasSubstr("op defaults set update d meta timeout=")));
+}
+
+TEST_F(EffectiveValues, OfAResourceThatIsDisabledByDefault) {
+  given({.resources = around("group", "G", service("A")) +
+                      around("group", "H", meta_set("h", "target-role=Stopped") + service("B")) +
+                      service("C"),
+         .others = "<rsc_defaults>" + meta_set("a", "target-role=Stopped") + "</rsc_defaults>"});
+  EXPECT_EQ(run("resource enable G"), "ok");
+  EXPECT_THAT(run("resource enable B"), HasSubstr("group 'H'"));
+  EXPECT_EQ(resource("A").target_role, model::Role::started);
+  EXPECT_EQ(resource("C").target_role, model::Role::stopped);
+}
+
+TEST_F(EffectiveValues, OfARepeatedName) {
+  given({.properties =
+             R"(<cluster_property_set id="s"><nvpair id="a" name="maintenance-mode" value="true"/>
+    <nvpair id="b" name="maintenance-mode" value="true"/></cluster_property_set>)"});
+  EXPECT_EQ(run("property unset maintenance-mode"), "ok");
+  EXPECT_FALSE(state().options.maintenance_mode);
+}
+
+TEST_F(EffectiveValues, OfAPausedGroupWhoseMembersHaveRoles) {
+  given({.resources = around("group", "G",
+                             service("A", meta_set("a", "target-role=Started")) +
+                                 service("B", meta_set("b", "target-role=Stopped")))});
+  const auto read = access_.load();
+  const auto before = cib_edit::pause_states_of(read->cib, cib_edit::find_resource(read->cib, "G"));
+  const auto pause = [](const Snapshot& at) {
+    return cib_edit::pause_resources(at.cib, {"G"}, "restart");
+  };
+  EXPECT_EQ(outcome(pause), "ok");
+  EXPECT_EQ(resource("A").target_role, model::Role::stopped);
+  EXPECT_EQ(outcome([&](const Snapshot& at) { return cib_edit::resume_resources(at.cib, before); }),
+            "ok");
+  EXPECT_EQ(resource("A").target_role, model::Role::started);
+  // The remedy for an interrupted restart.
+  EXPECT_EQ(outcome(pause), "ok");
+  EXPECT_THAT(run("resource enable G"), testing::StartsWith("ok"));
+  EXPECT_NE(resource("A").target_role, model::Role::stopped);
+  EXPECT_EQ(resource("B").target_role, model::Role::stopped);
+}
+
+TEST_F(EffectiveValues, OfANewClone) {
+  given({.resources = service("A", meta_set("a", "target-role=Started"))});
+  const auto clone = [&](bool force) {
+    return outcome([&](const Snapshot& at) {
+      return cib_edit::with_overrides_accepted(
+          cib_edit::clone_resource(at.cib,
+                                   *cib_edit::parse_clone({"A", "target-role=Stopped"}, false)),
+          force);
+    });
+  };
+  EXPECT_THAT(clone(false), AllOf(HasSubstr("cannot set"), HasSubstr("resource 'A'")));
+  EXPECT_THAT(clone(true), AllOf(testing::StartsWith("ok"), HasSubstr("resource 'A'")));
+  const auto create = [&](const std::string& line, bool disabled) {
+    return outcome([&](const Snapshot& at) {
+      auto arguments = *cib_edit::parse_create(cib_edit::args(line));
+      arguments.disabled = disabled;
+      return cib_edit::create_resource(at.cib, arguments, {"ocf", "heartbeat", "Dummy"},
+                                       std::nullopt);
+    });
+  };
+  EXPECT_THAT(create("B Dummy meta target-role=Started clone target-role=Stopped", false),
+              HasSubstr("cannot set"));
+  EXPECT_EQ(create("B Dummy meta target-role=Started clone", true), "ok");
+  EXPECT_EQ(resource("B:0").target_role, model::Role::stopped);
 }
 
 }  // namespace

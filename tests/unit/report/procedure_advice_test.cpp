@@ -55,7 +55,7 @@ TEST_F(Procedures, ARestartKeepsTheDecisionOfAnotherAdministrator) {
   apply(cib_edit::pause_resources(cib, {"G"}, cib_edit::procedure::kRestart));
   apply(cib_edit::set_meta(cib, {"G"}, {{"target-role", "Stopped"}}));
   EXPECT_THAT(remedies(), IsEmpty());
-  apply(cib_edit::resume_resource(cib, "G", {}));
+  apply(cib_edit::resume_resources(cib, {{"G", {}}}));
   EXPECT_EQ(view().state.resource(view().state.find_resource("G")).target_role,
             model::Role::stopped);
 }
