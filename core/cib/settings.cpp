@@ -137,7 +137,7 @@ class Settings::Source {
     if (element.name() != std::string_view("primitive")) {
       return element;
     }
-    const pugi::xml_node merged = merge_template(element, ids, scratch_);
+    const pugi::xml_node merged = merge_template(element, ids, scratch_.root());
     if (!is_older_) {
       return merged;
     }

@@ -43,6 +43,11 @@ ClusterInfo Controller::State::info() const {
   info.may_restart = authority_.may_restart();
   info.view = node_.view();
   info.view.quorate = node_.view().quorate && authority_.silent_hosts().empty();
+  if (info.synced) {  // The clients then report such a node as one without a daemon.
+    std::erase_if(info.view.members, [this](const model::Member& member) {
+      return node_.place().too_old().contains(member.id);
+    });
+  }
   const auto name = [this](auto& nodes) {
     for (model::Node& node : nodes) {
       node.name = node_.name_of(node.id);

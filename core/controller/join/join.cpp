@@ -827,7 +827,7 @@ std::vector<std::string> Join::notices() const {
     } else {
       all.push_back(
           formatted("{0} cannot join, because its release of mainstay is too old for this cluster. "
-                    "Upgrade {0}",
+                    "Upgrade {0} before you stop any node",
                     node_.name_of(id)));
     }
   }
