@@ -106,6 +106,15 @@ Status check_order_option(const std::string& name, const std::string& value) {
   return Done{};
 }
 
+/// pcs 0.9 accepts two resources without "with".
+Strings with_separator(const cib::Document& cib, Strings words) {
+  if (words.size() > 1 && !std::ranges::contains(words, "with") && find_resource(cib, words[0]) &&
+      find_resource(cib, words[1])) {
+    words.emplace(words.begin() + 1, "with");
+  }
+  return words;
+}
+
 }  // namespace
 
 namespace {
@@ -221,14 +230,8 @@ Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool 
 }
 
 Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, bool force) {
-  Strings words = args;
-  // pcs 0.9 accepts two resources without "with".
-  if (words.size() > 1 && !std::ranges::contains(words, "with") && find_resource(cib, words[0]) &&
-      find_resource(cib, words[1])) {
-    words.emplace(words.begin() + 1, "with");
-  }
   auto pair = split_pair(
-      cib, words, "with",
+      cib, with_separator(cib, args), "with",
       "invalid colocation constraint. Usage: constraint colocation add [ROLE] "
       "RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]. The score -INFINITY keeps them apart",
       is_role, force);

@@ -346,6 +346,18 @@ Result<cib::Edit> creation(const cib::Document& cib, const CreateArguments& argu
   return edit;
 }
 
+std::vector<AssignedValue> values_of_clone(const cib::Document& cib,
+                                           const CreateArguments& arguments) {
+  const std::string clone = *clone_id(cib, arguments.id, arguments.clone_id, arguments.is_master);
+  std::vector<AssignedValue> values;
+  for (const auto& [name, value] : arguments.clone_meta) {
+    if (!arguments.disabled || name != "target-role") {
+      values.push_back({"clone", clone, "meta_attributes", name, value, arguments.force});
+    }
+  }
+  return values;
+}
+
 }  // namespace
 
 model::AgentName agent_of(const pugi::xml_node& primitive) {
@@ -485,13 +497,7 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
   }
   change.edits.push_back(*edit);
   if (arguments.clone) {
-    const std::string clone = *clone_id(cib, arguments.id, arguments.clone_id, arguments.is_master);
-    for (const auto& [name, value] : arguments.clone_meta) {
-      if (!arguments.disabled || name != "target-role") {
-        change.assigned.push_back(
-            {"clone", clone, "meta_attributes", name, value, arguments.force});
-      }
-    }
+    change.assigned = values_of_clone(cib, arguments);
   }
   const Strings shared = newly_shared_addresses(cib, change.edits);
   change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());

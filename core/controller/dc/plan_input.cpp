@@ -25,6 +25,18 @@ std::set<std::string> remotes_out_of_reach(const Context& node, bool alone) {
   return names;
 }
 
+/// While quorum is awaited, no connection can start, so a move to such a node would only stop the
+/// resource.
+void spare_unconnected_remotes(cib::Document& cib, const Context& node) {
+  for (const auto& [name, definition] : node.remotes().definitions()) {
+    const RemoteNode* remote = node.remotes().find(name);
+    if (definition.kind != cib::RemoteDefinition::Kind::bundle && !definition.is_cloned &&
+        (remote == nullptr || remote->owner.empty())) {
+      cib::set_transient_attribute(cib, name, "maintenance", "true");
+    }
+  }
+}
+
 }  // namespace
 
 std::optional<cib::Document> document_for_plan(const Context& node, bool alone) {
@@ -34,14 +46,7 @@ std::optional<cib::Document> document_for_plan(const Context& node, bool alone) 
     cib::forget_other_nodes(*copy, node.self().name);
   } else if (node.view().quorate && !node.nodes().quorum_info().quorate) {
     copy.emplace(node.cib()).set_attribute("quorum-awaited", "1");
-    // No connection can start yet, so a move to such a node would only stop the resource.
-    for (const auto& [name, definition] : node.remotes().definitions()) {
-      const RemoteNode* remote = node.remotes().find(name);
-      if (definition.kind != cib::RemoteDefinition::Kind::bundle && !definition.is_cloned &&
-          (remote == nullptr || remote->owner.empty())) {
-        cib::set_transient_attribute(*copy, name, "maintenance", "true");
-      }
-    }
+    spare_unconnected_remotes(*copy, node);
   }
   const auto adjusted = [&]() -> cib::Document& { return copy ? *copy : copy.emplace(node.cib()); };
   for (const std::string& name : remotes_out_of_reach(node, alone)) {
