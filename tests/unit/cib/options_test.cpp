@@ -73,9 +73,13 @@ If an option is set in several places, the first value in this order is effectiv
 
 A command that sets a value writes it to the owner's first set without a rule. It also updates the
 alias, and the owner's other such sets that have the option. If a rule, an `id-ref`, a transient
-attribute, a parent or a default still overrides the value, the command fails, changes nothing and
+attribute, a member or a parent still overrides the value, the command fails, changes nothing and
 names that setting.
 
+- `--force` accepts an overridden value of a group, a clone or the defaults, with a warning.
+- `resource enable` and `resource manage` remove the option. They set it if the resource would then
+  inherit another value from the defaults or a template.
+- A change of a set also applies to the elements that refer to it by `id-ref`. The command names them.
 - If only some members of a group, or only some nodes, override the value, the command prints a
   warning instead. `target-role=Stopped`, `is-managed=false` and `maintenance=true` must reach every
   member.
