@@ -240,7 +240,8 @@ TEST(SettingsReaders, FollowTheTimeAndTheConfiguration) {
     return cib::Settings(cib, {kNovember.utc + later, zone}).cluster().maintenance_mode;
   };
   using namespace std::chrono_literals;
-  EXPECT_EQ(&cib::Settings(cib).cluster(), &cib::Settings(cib, {kNovember.utc + 46min}).cluster())
+  const model::ClusterSettings* const first = &cib::Settings(cib).cluster();
+  EXPECT_EQ(first, &cib::Settings(cib, {kNovember.utc + 46min}).cluster())
       << "It is computed once.";
   EXPECT_TRUE(is_in_window(47min));
   EXPECT_FALSE(is_in_window(46min));
