@@ -72,7 +72,7 @@ def every_view_renders(browser):
 def odd_addresses(browser):
     for address in ("#%", "#constructor", "#resource/%3Cb%3Enone%3C%2Fb%3E"):
         browser.driver.execute_script("location.hash = arguments[0]", address)
-        browser.wait_text("<b>none</b>" if "service" in address else "Recent incidents")
+        browser.wait_text("<b>none</b>" if "resource" in address else "Recent incidents")
     browser.driver.execute_script("document.querySelector('.skip').click()")
     browser.wait_text("<b>none</b>")
 

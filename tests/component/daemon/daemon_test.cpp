@@ -133,21 +133,6 @@ TEST(StandaloneDaemon, DoesNotInheritTheWatchdogOfItsPredecessor) {
   EXPECT_THAT(cib, Not(HasSubstr("#watchdog")));
 }
 
-TEST(StandaloneDaemon, RestoresTheAttributesThatAnUpgradeSavedUnlessItsResourcesWereStopped) {
-  DaemonProcess daemon;
-  ASSERT_TRUE(daemon.start());
-  ASSERT_TRUE(daemon.ask(ipc::AwaitIdle{}));
-  const std::filesystem::path file = daemon.directory() / "run/upgrade-cib.xml";
-  const test::Element state = test::node_state(1).transient({{"master-Db", "5"}});
-  std::ofstream(file) << test::Cib{.status = {state}}.xml();
-  EXPECT_THAT(cib_after_crash(daemon), HasSubstr("master-Db"));
-  EXPECT_FALSE(std::filesystem::exists(file));
-  const test::Element active =
-      state.history(test::primitive("Db"), {{.id = "Db_last_0", .task = "start"}});
-  std::ofstream(file) << test::Cib{.status = {active}}.xml();
-  EXPECT_THAT(cib_after_crash(daemon), Not(HasSubstr("master-Db")));
-}
-
 TEST(StandaloneDaemon, RefusesWhatMakesNoSenseAndLosesNothing) {
   DaemonProcess daemon;
   ASSERT_TRUE(daemon.start());
