@@ -130,7 +130,8 @@ class StoredData(unittest.TestCase):
         self.assertTrue(checkpoints)
         self.start_node()
         self.assert_whole(self.cli("cib"))
-        for number in checkpoints:
+        # The store keeps ten, and the first start of a release stores the configuration again with its protocol level.
+        for number in sorted(checkpoints, key=int)[-9:]:
             self.assertRegex(self.cli("config checkpoint"), rf"checkpoint {number}\b")
             self.cli(f"config checkpoint view {number}")
         self.assertIn("Daemon", self.cli(f"config checkpoint view {max(checkpoints, key=int)}"))
