@@ -41,6 +41,7 @@ void* watch(void*, const ActionInput*, const previous_release::WatchInput*, Acti
 }
 void unwatch(void*) {}
 
+// NOLINTBEGIN(modernize-avoid-c-arrays): as a plugin of that release declares them
 constexpr previous_release::Parameter kParameters[] = {
     {"rc", "Exit code", "", "0", nullptr, 1, false, false, false, nullptr, false},
 };
@@ -72,5 +73,6 @@ constexpr Plugin table(bool is_short) {
 
 }  // namespace
 
+// NOLINTNEXTLINE(readability-identifier-naming): the name that the loader looks for
 extern "C" __attribute__((visibility("default"))) const Plugin mainstay_agent_plugin;
 const Plugin mainstay_agent_plugin = table(MAINSTAY_SHORT_TABLE);
