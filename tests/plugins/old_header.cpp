@@ -47,6 +47,7 @@ constexpr previous_release::Parameter kParameters[] = {
 };
 constexpr previous_release::Action kActions[] = {
     {"monitor", 20'000, 10'000, 0, nullptr, nullptr, nullptr, false}};
+// NOLINTEND(modernize-avoid-c-arrays)
 
 constexpr Plugin table(bool is_short) {
   Plugin plugin{};

@@ -83,7 +83,8 @@ std::string bundle_commands(PairPrinter& printer, const pugi::xml_node& bundle) 
 
 std::string primitive_commands(PairPrinter& printer, const pugi::xml_node& stored) {
   pugi::xml_document scratch;
-  const pugi::xml_node primitive = cib::merge_template(stored, printer.references(), scratch);
+  const pugi::xml_node primitive =
+      cib::merge_template(stored, printer.references(), scratch.root());
   const std::string id = typed(cib_edit::id_of(primitive));
   const std::string kind = primitive.attribute("class").value();
   const std::string provider = primitive.attribute("provider").value();

@@ -111,7 +111,7 @@ void read_ticket_constraint(Reading& reading, pugi::xml_node xml);
 
 /// A copy of a primitive with what it takes over from its template; itself if it has none.
 inline pugi::xml_node merge_template(Reading& reading, pugi::xml_node primitive) {
-  return cib::merge_template(primitive, reading.ids, reading.expanded);
+  return cib::merge_template(primitive, reading.ids, reading.expanded.root());
 }
 /// Builds a resource element and everything in it; its index.
 int build_resource(Reading& reading, pugi::xml_node xml, int parent);

@@ -77,15 +77,15 @@ class Option:
 
 
 def all_options():
-    options, owner = [], None
+    options, heading = [], None
     with open(f"{ROOT}/docs/reference/options.md", encoding="utf-8") as page:
         for line in page:
             if line.startswith("## "):
-                owner = OWNERS[line[3:].strip()]
+                heading = line[3:].strip()
             elif row := re.match(r"\| `([^`]+)`[^|]*\| ([^|]+) \|", line):
                 name, kind = row.groups()
                 of_type = tuple(kind.split(", ")) if ", " in kind else VALUES_OF_TYPE.get(kind, ())
-                options.append(Option(owner, name, VALUES.get((owner, name), (of_type,))[0]))
+                options.append(Option(OWNERS[heading], name, VALUES.get((OWNERS[heading], name), (of_type,))[0]))
     return options
 
 
