@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+// NOLINTBEGIN(modernize-use-std-print): <print> would slow down the compilation of every source.
 // NOLINTNEXTLINE(cppcoreguidelines-macro-usage): only a macro can print the expression and its
 // place.
 #define MAINSTAY_CHECK(expression)                                                        \
@@ -15,3 +16,4 @@
       std::abort();                                                                       \
     }                                                                                     \
   } while (false)
+// NOLINTEND(modernize-use-std-print)
