@@ -104,7 +104,7 @@ TEST(SyncRound, WhatAQuorumAcceptedIsNotOvertakenByChangesWithoutOne) {
     return round.decide().winners;
   };
   EXPECT_EQ(winner(0), Ids{1});
-  EXPECT_EQ(winner(1), Ids{2}) << "somebody wants it to be newer than all others";
+  EXPECT_EQ(winner(1), Ids{2}) << "a higher admin_epoch wins";
 }
 
 /// Both parts made a change of one version: the later ring's majority knew nothing of the other's.
