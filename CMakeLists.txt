@@ -46,6 +46,8 @@ if(BUILD_TESTING)
   find_package(GTest QUIET)
   find_program(MAINSTAY_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
   if(GTest_FOUND AND MAINSTAY_PYTHON)
+    # The target test_prep/NAME builds all that a test runs. CMake reads this only in the top directory.
+    set(CMAKE_TEST_BUILD_DEPENDS ON)
     add_subdirectory(tests)
   else()
     message(STATUS "Without tests: GoogleTest or python3 is missing (packaging/install-deps quick)")

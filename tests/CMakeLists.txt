@@ -1,5 +1,4 @@
 # SPDX-License-Identifier: Apache-2.0
-set(CMAKE_TEST_BUILD_DEPENDS ON) # The target test_prep/NAME builds all that a test runs.
 add_subdirectory(bench)
 
 # To optimize a test takes longer than to run it. The product's libraries keep their own flags.
