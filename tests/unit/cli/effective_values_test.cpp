@@ -213,6 +213,12 @@ TEST_F(EffectiveValues, OfANodeWithSeveralSets) {
   EXPECT_EQ(node.utilization.at("cpu"), "8");
 }
 
+TEST_F(EffectiveValues, AreListedForANode) {
+  given({.node = instance_set("a", "rack=1") + instance_set("b", "rack=2")});
+  EXPECT_EQ(std::get<std::string>(*answer_to(*access_.load(), {"node", "attribute"})),
+            "Node Attributes:\n node1: rack=2\n");
+}
+
 TEST_F(EffectiveValues, OfAResourceWithSeveralSets) {
   given({.resources = service("A", meta_set("a", "priority=1") +
                                        meta_set("b", "target-role=Started is-managed=false") +

@@ -55,6 +55,16 @@ TEST(Verdict, SaysThatAllIsWell) {
   EXPECT_EQ(output.text, "1 resource running. 2 of 2 nodes online.");
 }
 
+TEST(Verdict, CountsAMemberThatOverridesItsDisabledGroup) {
+  const test::Element group =
+      test::group("G", {test::primitive("A").meta({{"target-role", "Started"}})})
+          .meta({{"target-role", "Stopped"}});
+  const test::Cib cib = test::two_nodes(
+      {group}, {}, {test::node_running(1, {"A"}), test::node_running(2, {}, {"A"})});
+  const StatusView view = *make_status_view(cib.document(), Cluster{}.status, LocalTime{});
+  EXPECT_THAT(health_summary(view).text, HasSubstr("1 resource running"));
+}
+
 TEST(Verdict, DoesNotCountANodeWithoutItsDaemonAsOnline) {
   Cluster cluster;
   cluster.node2 = {"true", "offline", "down", "down"};
