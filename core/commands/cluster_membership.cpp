@@ -21,6 +21,7 @@
 #include "core/hosts/remote_hosts.h"
 #include "core/hosts/sbd.h"
 #include "core/hosts/secrets.h"
+#include "core/procedures/preflight.h"
 #include "core/report/config/node_references.h"
 
 namespace mainstay::cli {
@@ -233,8 +234,9 @@ int add_node(const Invocation& invocation) {
     return kFailed;
   }
   Afterwards then = afterwards_of(invocation);
-  if (const Status has_device = add_device_files(*files, then, *changed); !has_device) {
-    return print_error(has_device.error());
+  const Status can_join = check_release_of_new_node(name);
+  if (const Status ready = can_join ? add_device_files(*files, then, *changed) : can_join; !ready) {
+    return print_error(ready.error());
   }
   const Strings others = running_first(those_reached(invocation, members));
   Strings changed_hosts = others;

@@ -2,7 +2,11 @@
 // `mainstay cluster start`, `stop`, `enable`, `disable`, `destroy`.
 #include <unistd.h>
 
+#include <algorithm>
+
+#include "core/base/format.h"
 #include "core/base/saved_state.h"
+#include "core/base/text.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/client/invocation.h"
@@ -88,6 +92,29 @@ int start(const Invocation& invocation) {
   return code;
 }
 
+/// A daemon that cannot join forms a cluster of its own when the last member has left.
+Status check_old_daemons(const Invocation& invocation, const Strings& nodes) {
+  const auto at = CibAccess(invocation.socket, "").load_now();
+  if (!at || !at->cluster) {
+    return Done{};
+  }
+  const auto is_stopped = [&](const std::string& node) {
+    return std::ranges::contains(nodes, node) ||
+           (node == at->cluster->self.name && std::ranges::any_of(nodes, is_this_host));
+  };
+  Strings remaining = at->cluster->too_old;
+  std::erase_if(remaining, is_stopped);
+  if (remaining.empty() ||
+      !std::ranges::all_of(at->cluster->view.members, is_stopped, &model::Member::name)) {
+    return Done{};
+  }
+  return fail(Errc::conflict,
+              formatted("cannot stop the last member while a release that is too old runs on {0}: "
+                        "it would fence the stopped nodes and use an outdated configuration. "
+                        "Upgrade {0} first, or run 'mainstay cluster stop --all'",
+                        join(remaining, ", ")));
+}
+
 int stop(const Invocation& invocation) {
   const auto nodes = hosts_of(invocation);
   if (!nodes) {
@@ -98,6 +125,10 @@ int stop(const Invocation& invocation) {
       print_warning(*loss);
     }
     return *end;
+  }
+  if (const Status safe = invocation.force ? Done{} : check_old_daemons(invocation, *nodes);
+      !safe) {
+    return print_error(safe.error());
   }
   return on_hosts(invocation, stop_cluster, confirm_quorum_loss);
 }

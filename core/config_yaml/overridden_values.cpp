@@ -14,7 +14,8 @@ namespace {
 /// The values of a file, and the values in the CIB that it keeps.
 struct FileValues {
   std::vector<cib_edit::AssignedValue> assigned;
-  std::vector<const Element*> pairs;                   ///< of each assignment
+  std::vector<const Element*> pairs;  ///< of each assignment
+  std::set<const Element*> of_new_owners;
   std::set<std::pair<std::string, std::string>> kept;  ///< by set ID and name
 
   void collect(const Element& owner, bool is_retained) {
@@ -39,6 +40,9 @@ struct FileValues {
                             owner.get(owner.is("node") ? "uname" : "id"),
                             std::string(set.kind->tag), pair.get("name"), pair.get("value")});
         pairs.push_back(&pair);
+        if (owner.before == nullptr) {
+          of_new_owners.insert(&pair);
+        }
       }
     }
   }
@@ -55,7 +59,9 @@ void check_overrides(const Element& target, const cib::Document& result,
     const bool is_transient =
         each.set_id.empty() && values.assigned[each.assignment].element == "node";
     const bool is_by_state = is_transient || values.kept.contains({each.set_id, each.name});
-    if (pair.is_changed && !each.is_partial && (is_by_state || pair.before != nullptr)) {
+    const bool is_edit =
+        each.is_by_relative ? !values.of_new_owners.contains(&pair) : pair.before != nullptr;
+    if (pair.is_changed && !each.is_partial && (is_by_state || is_edit)) {
       problems.overridable(pair.line, each.text);
     } else if (is_by_state || (pair.is_changed && each.name != pair.get("name"))) {
       problems.warning(pair.line, each.text);

@@ -47,6 +47,9 @@ ClusterInfo Controller::State::info() const {
     std::erase_if(info.view.members, [this](const model::Member& member) {
       return node_.place().too_old().contains(member.id);
     });
+    for (const std::uint32_t id : node_.place().too_old()) {
+      info.too_old.push_back(node_.name_of(id));
+    }
   }
   const auto name = [this](auto& nodes) {
     for (model::Node& node : nodes) {

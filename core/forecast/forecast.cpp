@@ -131,7 +131,7 @@ std::set<std::string> needed_for_quorum(const model::ClusterStatus& cluster) {
 std::set<std::string> surely_needed_for_quorum(const model::ClusterStatus& cluster) {
   const model::View& view = cluster.view;
   const bool is_complete = view.hosts.size() == view.configured.size();
-  const bool knows_expected_votes = is_complete ? cluster.has_quorum_rules : !view.quorum.shrinks;
+  const bool knows_expected_votes = is_complete || !view.quorum.shrinks;
   return view.hosts.size() > 1 && knows_expected_votes ? needed_for_quorum(cluster)
                                                        : std::set<std::string>();
 }

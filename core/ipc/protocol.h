@@ -26,8 +26,8 @@ namespace mainstay::ipc {
 inline constexpr const char* kDefaultSocket = "/run/mainstay/mainstayd.sock";
 inline constexpr std::size_t kMaxFrame = 320UL << 20U;
 
-/// The CIB and ClusterStatus. The reply may contain more than `scope`, because an older daemon
-/// ignores the members of this request, and ACLs can only be applied to the whole CIB.
+/// The CIB and ClusterStatus. The reply may contain more than `scope`, because ACLs can only be
+/// applied to the whole CIB.
 struct QueryStatus {
   enum class Scope {
     everything,

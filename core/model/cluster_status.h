@@ -26,8 +26,7 @@ struct ClusterStatus {
   /// corosync has stopped delivering messages, so everything here may be out of date.
   bool stale = false;
   bool is_device_silent = false;  ///< A quorum device is configured, but gives this node no vote.
-  /// False if a daemon before 0.5.0 has left out two_node, the tie breaker and the votes.
-  bool has_quorum_rules = false;
+  std::vector<std::string> too_old = {};  ///< nodes whose daemon runs, but cannot join
 };
 
 }  // namespace mainstay::model

@@ -123,6 +123,12 @@ bool ClusterRole::is_in_contact() const {
   return controller_ && controller_->is_in_contact(system_.loop.steady(), engine_.until_missed());
 }
 
+bool ClusterRole::requires_this_release() const {
+  const controller::ClusterInfo info =
+      controller_ ? controller_->info() : controller::ClusterInfo{};
+  return info.synced && info.level > controller::kOldestLevel && info.view.members.size() > 1;
+}
+
 bool ClusterRole::owes_results() const {
   if (!controller_) {
     return false;
@@ -508,7 +514,6 @@ ipc::ClusterStatus ClusterRole::status(bool is_restricted) {
   static_cast<model::ClusterStatus&>(status) = static_cast<const model::ClusterStatus&>(info);
   status.private_attributes = attributes_outside_cib(info, is_restricted);
   status.membership = parts_.has_corosync || awaits_corosync_conf_ ? "corosync" : "standalone";
-  status.has_quorum_rules = true;
   status.is_device_silent = parts_.membership.is_device_silent();
   status.notices = notices(info);
   status.daemon_version = node_.settings().version;

@@ -66,6 +66,7 @@ class ClusterRole final : public Role, private membership::Listener {
   void after_event() override { subscribers_.review_soon(); }
   bool is_in_contact() const override;
   bool may_restart() const override { return !controller_ || controller_->info().may_restart; }
+  bool requires_this_release() const override;
   bool awaits_disk() const override { return writer_.may_take_long(); }
   bool owes_results() const override;
   bool needs_watchdog() const override;

@@ -183,10 +183,29 @@ void Node::stop_or_hand_over() {
     return;
   }
   restart_query_.run([this](bool is_restart) {
-    if (phase_ != Phase::shutting_down) {
-      is_restart && role_->may_restart() ? hand_over() : shut_down();
+    if (is_restart && role_->requires_this_release()) {
+      hand_over_unless_downgraded();
+    } else {
+      leave(is_restart);
     }
   });
+}
+
+/// A successor that cannot join would neither monitor the resources, nor report their stop.
+void Node::hand_over_unless_downgraded() {
+  restart_query_.check_downgrade(settings_.version, [this](bool is_downgrade) {
+    if (is_downgrade) {
+      log(LogLevel::warning, "downgrade_after_upgrade",
+          "the installed release is too old for this cluster; moving the resources to other nodes");
+    }
+    leave(!is_downgrade);
+  });
+}
+
+void Node::leave(bool has_successor) {
+  if (phase_ != Phase::shutting_down) {
+    has_successor && role_->may_restart() ? hand_over() : shut_down();
+  }
 }
 
 void Node::shut_down() {

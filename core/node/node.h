@@ -75,6 +75,8 @@ class Node {
   Invariants check();
   void beat();
   void stop_or_hand_over();
+  void hand_over_unless_downgraded();
+  void leave(bool has_successor);
   void shut_down();
   void hand_over();
   void await_disk();

@@ -3,6 +3,8 @@
 
 #include <sstream>
 
+#include "core/base/release.h"
+
 namespace mainstay::node {
 
 bool comes_back_at_once(std::string_view jobs, std::string_view service) {
@@ -18,7 +20,7 @@ bool comes_back_at_once(std::string_view jobs, std::string_view service) {
 }
 
 void RestartQuery::run(std::function<void(bool is_restart)> done, int attempts) {
-  systemctl_->run_for_output(
+  runner_->run_for_output(
       {.arguments = {"systemctl", "list-jobs", "--plain", "--no-legend"},
        .search_path = true,
        .timeout = std::chrono::seconds(10)},
@@ -28,6 +30,20 @@ void RestartQuery::run(std::function<void(bool is_restart)> done, int attempts) 
         } else {
           done(jobs && comes_back_at_once(*jobs, service_));
         }
+      });
+}
+
+void RestartQuery::check_downgrade(const std::string& own_version,
+                                   std::function<void(bool is_downgrade)> done) {
+  runner_->run_for_output(
+      {.arguments = {"mainstayd", "--version"},
+       .search_path = true,
+       .timeout = std::chrono::seconds(10)},
+      [own_version, done = std::move(done)](const Result<std::string>& output) {
+        std::istringstream words(output.value_or(""));
+        std::string program;
+        std::string version;
+        done(words >> program >> version && is_earlier_release(version, own_version));
       });
 }
 

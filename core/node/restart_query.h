@@ -19,15 +19,17 @@ bool comes_back_at_once(std::string_view jobs, std::string_view service = "mains
 class RestartQuery {
  public:
   RestartQuery(os::Processes& processes, std::string service)
-      : service_(std::move(service)), systemctl_(processes.make_runner()) {}
+      : service_(std::move(service)), runner_(processes.make_runner()) {}
 
   /// Only while none is running. Without a reply the result is false, so resources are stopped.
   void run(std::function<void(bool is_restart)> done, int attempts = 3);
-  bool running() const { return systemctl_->running(); }
+  /// Asks the installed mainstayd for its version. Without a reply the result is false.
+  void check_downgrade(const std::string& own_version, std::function<void(bool is_downgrade)> done);
+  bool running() const { return runner_->running(); }
 
  private:
   std::string service_;
-  std::unique_ptr<os::ProgramRunner> systemctl_;
+  std::unique_ptr<os::ProgramRunner> runner_;
 };
 
 }  // namespace mainstay::node

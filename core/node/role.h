@@ -35,6 +35,8 @@ class Role {
   virtual bool is_in_contact() const = 0;
   /// Whether the cluster would wait for the next daemon while the resources keep running.
   virtual bool may_restart() const = 0;
+  /// Whether the other members would refuse a daemon of the previous release.
+  virtual bool requires_this_release() const { return false; }
   /// Whether the next daemon would have to wait for a slow disk before it could start.
   virtual bool awaits_disk() const { return false; }
   /// Whether the cluster still lacks the result of a change on this node.

@@ -22,12 +22,10 @@ constexpr Duration kWatchTick{500};
 constexpr Duration kReplicationGrace = std::chrono::minutes(2);
 
 std::set<std::string> quorum_critical_nodes(const model::ClusterStatus& cluster) {
-  std::set<std::string> needed =
-      cluster.has_quorum_rules ? forecast::needed_for_quorum(cluster) : std::set<std::string>();
+  std::set<std::string> needed = forecast::needed_for_quorum(cluster);
   for (const model::Node& host : cluster.view.hosts) {
     // The daemon learns of the quorum device's vote only every few seconds.
-    if ((!cluster.has_quorum_rules || cluster.view.quorum.device_votes > 0) &&
-        quorum_loss({host.name})) {
+    if (cluster.view.quorum.device_votes > 0 && quorum_loss({host.name})) {
       needed.insert(host.name);
     }
   }

@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/base/number.h"
+#include "core/base/release.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
@@ -335,6 +336,20 @@ Result<CheckReport> check_cib_only(const Invocation& invocation, const std::stri
               reason);
   const Status checked = check_cluster(report, *at, {}, Way::automatic);
   return checked ? Result<CheckReport>(std::move(report)) : checked.error();
+}
+
+Status check_release_of_new_node(const std::string& host) {
+  CheckReport ignored;
+  const Hosts hosts = query_nodes<operations::HostFacts>(
+      ignored, {host}, "host", to_wire(operations::HostQuery{}), Way::automatic);
+  if (hosts.empty() || !is_earlier_release(hosts.begin()->second.version, MAINSTAY_VERSION)) {
+    return Done{};
+  }
+  return fail(
+      Errc::unsupported,
+      formatted("cannot add node '{0}': it has mainstay {1}, and this node has {2}. Upgrade "
+                "{0} first",
+                host, hosts.begin()->second.version, MAINSTAY_VERSION));
 }
 
 void warn_of_missing_members(const Strings& nodes, Way way) {

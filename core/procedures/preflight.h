@@ -17,6 +17,9 @@ Result<operations::CheckReport> check_nodes(const Invocation& invocation, const 
 Result<operations::CheckReport> check_cib_only(const Invocation& invocation,
                                                const std::string& reason);
 
+/// Errors: the host has an earlier release than this node. A host that does not respond passes.
+Status check_release_of_new_node(const std::string& host);
+
 /// Waits briefly until corosync has joined all `nodes`, which were just started. If it has not,
 /// prints the causes. They are no errors, because a script may open the firewall afterwards.
 void warn_of_missing_members(const Strings& nodes, Way way);

@@ -39,11 +39,20 @@ add_test(NAME simulation_generated
 file(GLOB situations CONFIGURE_DEPENDS scenarios/remote/*.txt)
 add_test(NAME simulation_remote_situations COMMAND simulation_generated --no-shrink ${situations})
 file(GLOB written CONFIGURE_DEPENDS scenarios/cluster/*.txt)
-add_test(NAME simulation_written COMMAND simulation_generated ${written})
+set(position 0)
+foreach(file IN LISTS written) # In shards, because together they take longer than all other quick tests.
+  math(EXPR shard "${position} % 4")
+  math(EXPR position "${position} + 1")
+  list(APPEND written_${shard} ${file})
+endforeach()
+foreach(shard RANGE 3)
+  add_test(NAME simulation_written_${shard} COMMAND simulation_generated ${written_${shard}})
+  mainstay_describe_tests(simulation_written_${shard} LABEL simulation COST 30 TIMEOUT 900)
+endforeach()
 add_test(NAME simulation_oracle COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/oracle_test.py $<TARGET_FILE:simulation_generated>)
 set(restarts ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/restarts.py $<TARGET_FILE:simulation_generated>)
 add_test(NAME simulation_restarts COMMAND ${restarts} --count 60)
-mainstay_describe_tests(simulation_restarts simulation_oracle simulation_written simulation_remote_situations simulation_found simulation_generated
+mainstay_describe_tests(simulation_restarts simulation_oracle simulation_remote_situations simulation_found simulation_generated
   LABEL simulation COST 30 TIMEOUT 900)
 set(search ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/search.py --simulation $<TARGET_FILE:simulation_generated>
   --program $<TARGET_FILE:mainstay> --older $<TARGET_FILE:simulate-as-2.1>)

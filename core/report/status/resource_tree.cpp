@@ -17,19 +17,23 @@ using model::Variant;
 
 using EntriesById = std::unordered_map<std::string_view, int>;
 
+/// A member has inherited the target-role of its parent, unless it overrides that.
+bool may_have_instances(const ClusterState& state, const Resource& resource) {
+  return !resource.removed && (resource.variant != Variant::clone || resource.clone_max > 0) &&
+         (resource.parent < 0 || may_have_instances(state, state.resource(resource.parent)));
+}
+
 void add_entries(const ClusterState& state, int index, int parent, EntriesById& known,
                  ResourceTree& tree) {
   const Resource& resource = state.resource(index);
   const auto [found, is_new] = known.emplace(resource.base, static_cast<int>(tree.entries.size()));
   const int own = found->second;
   if (is_new) {
-    const bool may_run = resource.target_role != Role::stopped &&
-                         (resource.variant != Variant::clone || resource.clone_max > 0);
     tree.entries.push_back(
         {.id = resource.base,
          .variant = resource.variant,
          .parent = parent,
-         .is_enabled = may_run && !resource.removed && (parent < 0 || tree.at(parent).is_enabled),
+         .is_enabled = resource.target_role != Role::stopped && may_have_instances(state, resource),
          .is_device = resource.agent.standard == "stonith",
          .is_removed = resource.removed && parent < 0});
     if (parent >= 0) {
@@ -88,6 +92,7 @@ void assess_collective(const ClusterState& state, const ResourceTree& tree, Reso
   for (const int index : entry.children) {
     const ResourceEntry& child = tree.at(index);
     states.push_back(child.state);
+    entry.is_enabled = entry.is_enabled || child.is_enabled;
     entry.is_managed = entry.is_managed && child.is_managed;
     entry.is_device = entry.is_device && child.is_device;
     entry.is_down = entry.is_down || child.is_down;

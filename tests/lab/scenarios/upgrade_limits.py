@@ -76,19 +76,21 @@ def test_node_goes_back_after_the_upgrade(lab, debs, pytestconfig):
         cluster.shows(online(cluster.nodes), "Health: OK")
 
     cluster.chapter(f"{late} goes back while it runs a resource")
-    before = role_changes(cluster)
     cluster.type(late, apt_install(lab.hosts[late], old), timeout=300)
-    assert_excluded_without_harm()
-    upgrade_again()
-    cluster.claim(role_changes(cluster) == before, "the resources have kept running")
-
-    cluster.chapter(f"{late} goes back while it is stopped")
-    cluster.cli(f"cluster stop {late}")
     cluster.shows(rf"on-{late}\s.*Started (?!{late})")
-    cluster.type(late, apt_install(lab.hosts[late], old), timeout=300)
+    assert_excluded_without_harm()
+    cluster.type(cluster.shell, f"mainstay cluster stop {' '.join(others)}", code=1, expect=f"too old runs on {late}")
+
+    cluster.chapter(f"{late} stops and starts with that release")
+    cluster.cli(f"cluster stop {late}")
     cluster.type(late, "systemctl start --no-block corosync mainstayd")
     assert_excluded_without_harm()
     upgrade_again()
+
+    cluster.chapter(f"{late} is removed, and cannot be added with that release")
+    cluster.cli(f"cluster node remove {late} --force")
+    cluster.type(late, apt_install(lab.hosts[late], old), timeout=300)
+    cluster.type(cluster.shell, f"mainstay cluster node add {late}", code=1, expect=f"it has mainstay {PREVIOUS_RELEASE}")
     cluster.claim(not lab.bmcs.switched, "no node was fenced")
 
 

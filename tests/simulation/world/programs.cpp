@@ -88,6 +88,9 @@ ProcessResult run_briefly(World& world, Node& node, const Args& arguments) {
   if (arguments[0] == "systemctl") {
     return systemctl(world, node, arguments.at(1));
   }
+  if (arguments[0] == "mainstayd") {
+    return {.exit_status = 0, .output = formatted("mainstayd {}\n", node.level)};
+  }
   // Without output from corosync-cmapctl, the daemon assumes corosync's defaults.
   return {.exit_status = 0, .output = arguments.at(1) == "--catalog" ? agent_catalog(world) : ""};
 }

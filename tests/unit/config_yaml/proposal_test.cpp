@@ -80,6 +80,15 @@ TEST_F(Proposals, ReportAValueThatTheFileItselfOverrides) {
               HasSubstr("cannot set stonith-enabled=false for the cluster: fencing-enabled=true"));
 }
 
+TEST_F(Proposals, FailIfAMemberOverridesANewValueOfItsGroup) {
+  const std::string group =
+      "resources: {G: {group: {A: {agent: 'lsb:a', meta: {migration-threshold: 2}}, C: {agent: "
+      "'lsb:c', meta: {migration-threshold: 2}}}";
+  EXPECT_THAT(apply(group + "}}"), Not(HasSubstr("overrides")));
+  EXPECT_THAT(apply(group + ", meta: {migration-threshold: 5}}}"),
+              HasSubstr("cannot set migration-threshold=5 for group 'G'"));
+}
+
 TEST_F(Proposals, CreateAndDeleteTheEntryOfAGuestNode) {
   EXPECT_THAT(apply("resources: {A: {agent: lsb:a, meta: {remote-node: vm}}}\nnodes: {vm: "
                     "{attributes: {rack: 2}}}\nmissing-sections: delete"),

@@ -61,7 +61,7 @@ TEST(RunProgram, EndsItAtTheDeadlineWithAllThatItHasStarted) {
 
 TEST(RunProgram, SaysThatThereIsNoSuchProgram) {
   const auto ended =
-      run_program({"no-such-program"}, steady_clock::now() + std::chrono::minutes(1));
+      run_program({"/no/such/program"}, steady_clock::now() + std::chrono::minutes(1));
   ASSERT_FALSE(ended);
   EXPECT_EQ(ended.error().code, std::errc::no_such_file_or_directory);
 }
