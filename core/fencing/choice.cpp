@@ -106,24 +106,31 @@ class Choice {
     if (fencing_.attempts.size() >= kMaxAttempts || tried_from(by, action, place) != nullptr) {
       return std::nullopt;
     }
-    // The cluster's own delay is waited once, before the first that can do harm.
-    const bool is_first = !reached_device(fencing_);
     const bool harms = action == "off" || action == "reboot";
     if (by.kind == DeviceKind::watchdog && !harms) {
       return std::nullopt;
     }
     const Device there = as_on_node(by, place);
-    const Timing& timing = fencing_.timing;
-    // The watchdog's delay is the time in which the target resets itself.
-    const bool waits = !timing.skips_device_delays || by.kind == DeviceKind::watchdog;
     return Attempt{
         .device = by.id,
         .action = action,
         .executor = place,
-        .delay = (waits ? delay_of(there, fencing_.target, action, random_) : Duration{0}) +
-                 (is_first && harms ? config_.delay + timing.delay : Duration{0}),
-        .timeout = timeout_of(there, action, timing.timeout.value_or(config_.timeout)),
+        .delay = harms ? delay_before(there, action) : Duration{0},
+        .timeout = timeout_of(there, action, fencing_.timing.timeout.value_or(config_.timeout)),
         .kind = by.kind};
+  }
+
+  /// The cluster's own delay is waited once, before the first action that can do harm. The
+  /// watchdog's delay is the time in which the target resets itself.
+  Duration delay_before(const Device& by, const std::string& action) const {
+    const bool is_first = !reached_device(fencing_);
+    if (is_first && config_.race_delay && by.kind == DeviceKind::agent) {
+      return std::max(*config_.race_delay - agents_own_delay(by), Duration{0});
+    }
+    const Timing& timing = fencing_.timing;
+    const bool waits = !timing.skips_device_delays || by.kind == DeviceKind::watchdog;
+    return (waits ? delay_of(by, fencing_.target, action, random_) : Duration{0}) +
+           (is_first ? config_.delay + timing.delay : Duration{0});
   }
 
   /// From the first node that has not tried it.

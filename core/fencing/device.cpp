@@ -114,14 +114,21 @@ std::string port_of(const Device& device, const std::string& target) {
   return mapped(parameter(device, "pcmk_host_map"), target).value_or(target);
 }
 
+Duration random_delay_limit(const Device& device) {
+  return cib::parse_duration(parameter(device, "pcmk_delay_max")).value_or(Duration{0});
+}
+
+Duration agents_own_delay(const Device& device) {
+  return cib::parse_duration(parameter(device, "delay")).value_or(Duration{0});
+}
+
 Duration delay_of(const Device& device, const std::string& target, std::string_view action,
                   std::uint64_t random) {
   if (action != "off" && action != "reboot") {
     return Duration{0};
   }
   const Duration base = base_delay(device, target);
-  const Duration maximum =
-      cib::parse_duration(parameter(device, "pcmk_delay_max")).value_or(Duration{0});
+  const Duration maximum = random_delay_limit(device);
   if (maximum <= Duration{0}) {
     return base;
   }

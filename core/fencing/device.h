@@ -61,6 +61,11 @@ std::string port_of(const Device& device, const std::string& target);
 Duration delay_of(const Device& device, const std::string& target, std::string_view action,
                   std::uint64_t random);
 
+/// pcmk_delay_max; zero if the device has none.
+Duration random_delay_limit(const Device& device);
+/// The parameter `delay`, for which the agent itself waits.
+Duration agents_own_delay(const Device& device);
+
 /// For all tries of the agent together; `usual`: without a pcmk_ACTION_timeout.
 Duration timeout_of(const Device& device, std::string_view action, Duration usual);
 

@@ -159,45 +159,6 @@ std::optional<Device> watchdog_of(const cib::Document& document, const ClusterSt
   return device;
 }
 
-/// The priorities of what runs there; a promoted instance counts one more.
-int importance(const ClusterState& state, const model::NodeState& node) {
-  int sum = 0;
-  for (const int index : node.running) {
-    const Resource& resource = state.resource(index);
-    if (resource.priority != 0 && !resource.failed) {
-      sum = model::add_scores(sum,
-                              resource.priority + (resource.role == model::Role::promoted ? 1 : 0));
-    }
-  }
-  return sum;
-}
-
-/// Pacemaker's rule: for a lost node of the highest priority, if we hold at most half of the nodes
-/// and not all are equally important.
-Duration priority_delay(const ClusterState& state, const std::string& target) {
-  std::size_t members = 0;
-  std::size_t online = 0;
-  std::optional<int> highest;
-  std::optional<int> lowest;
-  const model::NodeState* lost = nullptr;
-  for (const model::NodeState& node : state.nodes) {
-    if (node.type != model::NodeType::member) {
-      continue;
-    }
-    ++members;
-    online += node.online ? 1 : 0;
-    const int its = importance(state, node);
-    highest = std::max(highest.value_or(its), its);
-    lowest = std::min(lowest.value_or(its), its);
-    if (node.name == target && !node.online) {
-      lost = &node;
-    }
-  }
-  const bool applies = lost != nullptr && online <= members / 2 && highest != lowest &&
-                       importance(state, *lost) == *highest;
-  return applies ? state.options.priority_fencing_delay : Duration{0};
-}
-
 model::Values unfenced_attributes(const ClusterState& state, const std::string& target) {
   const auto node = std::find_if(state.nodes.begin(), state.nodes.end(),
                                  [&](const model::NodeState& it) { return it.name == target; });
@@ -318,13 +279,18 @@ void add_target_as_executor(FencingConfig& config, const std::string& target) {
 }
 
 Result<FencingConfig> read_fencing_config(const cib::Document& document, const std::string& target,
-                                          LocalTime now) {
+                                          LocalTime now, const std::optional<Side>& side) {
   pugi::xml_document excerpt;
   const pugi::xml_node root = cib::has_more_elements(document, cib::kLargeCib)
                                   ? fencing_excerpt(document.root(), target, excerpt)
                                   : document.root();
   const Result<ClusterState> state = scheduler::read_cluster_state(root, now);
-  return state ? Result<FencingConfig>(config_of(document, *state, target)) : state.error();
+  if (!state) {
+    return state.error();
+  }
+  FencingConfig config = config_of(document, *state, target);
+  config.race_delay = side ? race_delay(document, *state, *side, target) : std::nullopt;
+  return config;
 }
 
 FencingConfig config_of(const cib::Document& document, const ClusterState& state,

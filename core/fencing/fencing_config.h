@@ -2,6 +2,7 @@
 // A cluster's fence devices and levels, read from its CIB.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,7 @@
 #include "core/base/time.h"
 #include "core/cib/document.h"
 #include "core/fencing/device.h"
+#include "core/fencing/race.h"
 #include "core/model/cluster_state.h"
 
 namespace mainstay::fencing {
@@ -27,6 +29,8 @@ struct FencingConfig {
   /// priority-fencing-delay, where it applies: of two halves that fence each other, the one with
   /// the more important resources is to survive.
   Duration delay{0};
+  /// Replaces that delay and those of the first device: see race.h.
+  std::optional<Duration> race_delay{};
   /// The attributes that record on the target which devices have unfenced it.
   model::Values unfenced_attributes{};
   /// An operator requested the fencing, and not the cluster.
@@ -54,9 +58,9 @@ std::string listed_name(const cib::Document& document, const std::string& name);
 /// worth.
 enum class Places { online, all };
 
-/// The means against one target, which runs none of them itself.
+/// The means against one target, which runs none of them itself. `side`: set in a fence race.
 Result<FencingConfig> read_fencing_config(const cib::Document& document, const std::string& target,
-                                          LocalTime now);
+                                          LocalTime now, const std::optional<Side>& side = {});
 /// `state`: as it was read from `document`.
 FencingConfig config_of(const cib::Document& document, const model::ClusterState& state,
                         const std::string& target, Places places = Places::online);

@@ -71,6 +71,28 @@ bool keeps_its_access(const Replica& replica, const std::string& name) {
           replica.attributes().value(name, "#node-unfenced").value_or("0") == "0");
 }
 
+/// None unless the target is a cluster node in another partition that may fence this one.
+std::optional<fencing::Side> side_in_race(const Context& node, const fencing::Fencing& fencing) {
+  const model::View& view = node.view();
+  const auto is_target = [&](const model::Node& each) {
+    return node.name_of(each.id) == fencing.target;
+  };
+  const bool is_pair = view.configured.size() == 2;
+  if (!node.supports(Feature::chosen_survivor) || fencing.client != kCluster ||
+      view.hosts.empty() || std::ranges::any_of(view.hosts, is_target) ||
+      std::ranges::none_of(view.configured, is_target) ||
+      !((is_pair && view.quorum.two_node) || ignores_quorum(node.cib()))) {
+    return std::nullopt;
+  }
+  const std::uint32_t lowest = view.hosts.front().id;
+  const auto rank =
+      std::ranges::count_if(view.configured, [&](const auto& each) { return each.id < lowest; });
+  return fencing::Side{.node = node.name_of(lowest),
+                       .rank = static_cast<std::size_t>(rank),
+                       .is_of_pair = is_pair,
+                       .has_quorum = view.quorate};
+}
+
 bool completes_reboot(const fencing::Fencing& fencing, const fencing::Attempt& attempt) {
   return attempt.action == "on" && fencing.action != "on";
 }
@@ -248,8 +270,8 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
   if (unfences && lacks_session(node_.replica(), fencing.target)) {
     return Error{Errc::unavailable, "the node is not connected. Check mainstay-remoted there"};
   }
-  Result<fencing::FencingConfig> config =
-      fencing::read_fencing_config(node_.cib(), fencing.target, node_.now().local());
+  Result<fencing::FencingConfig> config = fencing::read_fencing_config(
+      node_.cib(), fencing.target, node_.now().local(), side_in_race(node_, fencing));
   if (config) {
     config->is_target_remote = node_.remotes().is_remote(fencing.target);
     if (unfences && keeps_its_access(node_.replica(), fencing.target)) {

@@ -14,6 +14,8 @@ inline constexpr int kLevel = 6;
 enum class Feature : std::uint8_t {
   rising_level,        ///< a cluster keeps its level, and does not admit a node that lacks it
   effective_settings,  ///< replicas read settings as the scheduler does, in the time zone of the DC
+  chosen_survivor,     ///< the sides of a fence race wait for different times
+  data_records,        ///< a primary's node records the replicas that have its data
 };
 
 constexpr bool supports(int level, Feature /*feature*/) {

@@ -58,6 +58,7 @@ class Bmcs:
         self.switched = []  # (host, "off" or "on"), as the BMCs did it
         self.dead_boards = set()  # hosts that accept "on" and stay off
         self.ignoring_off = set()  # hosts that accept "off" and stay on
+        self.off_seconds = {}  # by host: the time between "off" and the loss of power
         self.ignored = threading.Event()  # one of those two has happened
         os.mkdir(self._folder)
         lab.network.add_network(INTERFACE, BRIDGE, PREFIX)
@@ -170,7 +171,10 @@ class Bmcs:
             with asked, asked.makefile("rw") as talk:
                 try:
                     host, verb, what, *value = talk.readline().split()
-                    talk.write(self._switch(self._lab.hosts[host], verb, what, value))
+                    if verb == "set" and value == ["0"] and self.off_seconds.get(host):
+                        threading.Timer(self.off_seconds[host], self.switch_off, [host]).start()
+                    else:
+                        talk.write(self._switch(self._lab.hosts[host], verb, what, value))
                 except (LabError, ValueError, OSError) as error:
                     print(f"lab: BMC: {error}", flush=True)
 

@@ -82,7 +82,7 @@ def recover_from_failures(lab, admin):
     admin.type_until("node2", request, expect="comes from node2")
     poll("fencing to power node1 on", lambda: lab.bmcs.is_on("node1"), 60)
     lab.bmcs.boot("node1")
-    follow(admin, GUIDE, "Rejoin the fenced node", {"expect": (ONLINE, r"ipmi-node2\s.*Started node1", *runs_on("node2"))})
+    follow(admin, GUIDE, "Rejoin the fenced node", {"expect": (ONLINE, *runs_on("node2"))})
 
 
 def administer(admin):

@@ -137,15 +137,6 @@ TEST_F(Forecast, OfAChangeNamesTheFaultsThatItAdds) {
   EXPECT_THAT(planned("node standby node1"), Not(HasSubstr("Warning")));
 }
 
-TEST_F(Forecast, CountsThePriorityDelayOnlyWithAPriority) {
-  add_device("node1");
-  add_device("node2");
-  cib_edit::must_apply(cib_, change("property set priority-fencing-delay=8s"));
-  EXPECT_THAT(verified(), ElementsAre(HasSubstr("give a resource a priority")));
-  cib_edit::must_apply(cib_, change("resource meta VIP priority=1"));
-  EXPECT_THAT(verified(), IsEmpty());
-}
-
 TEST_F(Forecast, NamesTriggersThatAreNotResources) {
   cib_edit::must_apply(cib_, cib_edit::create(cib_, "S systemd:web.socket", false));
   EXPECT_THAT(cib_edit::unmanaged_triggers(cib_, "web", {"web.socket", "web.timer"}),

@@ -156,22 +156,12 @@ TEST(Verify, FindsTheClassicMistakesOfFencing) {
   const test::Element delayed = device_for("node1", "pcmk_delay_base", "5s");
   EXPECT_THAT(faults_of({delayed, device_for("node2")}), IsEmpty());
   EXPECT_THAT(faults_of({delayed}), ElementsAre(HasSubstr("warning: no device can fence node2")));
-  EXPECT_THAT(faults_of({device_for("node1"), device_for("node2")}),
-              ElementsAre(HasSubstr("node1 and node2 can fence each other")));
+  EXPECT_THAT(faults_of({device_for("node1"), device_for("node2")}), IsEmpty());
   EXPECT_THAT(faults_of({delayed, device_for("node2", "method", "cycle")}),
               ElementsAre(HasSubstr("ipmi-node2 has method=cycle")));
   EXPECT_THAT(faults_of({delayed, device_for("node2")},
                         {test::location("l", "ipmi-node2", "node1", "-INFINITY")}),
               ElementsAre(HasSubstr("no other online node is allowed to run ipmi-node2")));
-}
-
-TEST(Verify, KnowsTheDelaysOfADeviceThatIsAskedForItsTargets) {
-  const auto faults = [](const std::string& delay) {
-    return faults_of(
-        {test::primitive("disk", "stonith:fence_sbd").params({{"pcmk_delay_base", delay}})});
-  };
-  EXPECT_THAT(faults("node1:5s;node2:0s"), IsEmpty());
-  EXPECT_THAT(faults("5s"), ElementsAre(HasSubstr("node1 and node2 can fence each other")));
 }
 
 TEST(Verify, AsksOnlyAgentsWhoseParametersHaveNotWorkedYet) {
