@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
@@ -12,9 +13,11 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/evidence.h"
 #include "core/cib/failures.h"
 #include "core/cib/history.h"
 #include "core/cib/redaction.h"
+#include "core/cib/remote_rights.h"
 #include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/model/healing_step.h"
@@ -100,6 +103,23 @@ class Permissions {
         }
       }
     }
+  }
+
+  /// A role takes precedence, also if it is about an element around the marked one.
+  void add_rights_of_remote(const Document& present, const pugi::xml_node& cib,
+                            const std::string& node) {
+    const Permissions roles = *this;
+    marks_.emplace(cib.hash_value(), Right::read);
+    mark_writable_by_remote(present, cib, node, [&](pugi::xml_node element, bool is_writable) {
+      if (element && roles.inherited(element, Right::read) == Right::read) {
+        marks_[element.hash_value()] = is_writable ? Right::write : Right::read;
+      }
+    });
+  }
+
+  /// The right of the nearest mark.
+  Right inherited(const pugi::xml_node& node, Right unmarked) const {
+    return node ? of(node, inherited(node.parent(), unmarked)) : unmarked;
   }
 
   /// `around`: the right of the element that it is in.
@@ -307,21 +327,24 @@ class Comparison {
   std::string refused_;
 };
 
-/// A user who may not change a parameter does not need its password.
-void hide_secret(pugi::xml_node node) {
-  if (is_one_of(node.parent().name(), {"instance_attributes", "alert"})) {
-    redact(node);
+/// A user who may not change a parameter does not need its password. Agents on a remote node read
+/// the attributes of nodes, and may read the parameters of their own resources.
+void hide_secret(pugi::xml_node node, const std::set<std::string>& own_resources) {
+  const pugi::xml_node owner = node.parent().parent();
+  if (!own_resources.contains(owner.attribute("id").value())) {
+    mask_secrets(node);
   }
 }
 
 /// Whether anything is left of it.
-bool keep_readable(pugi::xml_node node, const Permissions& granted, Right around) {
+bool keep_readable(pugi::xml_node node, const Permissions& granted, Right around,
+                   const std::set<std::string>& own_resources) {
   const Right right = granted.of(node, around);
   bool keep = right != Right::none;
   for (pugi::xml_node child = node.first_child(); child;) {
     const pugi::xml_node next = child.next_sibling();
     if (child.type() != pugi::node_element ? right == Right::none
-                                           : !keep_readable(child, granted, right)) {
+                                           : !keep_readable(child, granted, right, own_resources)) {
       node.remove_child(child);
     } else {
       keep = true;
@@ -329,7 +352,7 @@ bool keep_readable(pugi::xml_node node, const Permissions& granted, Right around
     child = next;
   }
   if (right == Right::read) {
-    hide_secret(node);
+    hide_secret(node, own_resources);
   }
   if (right == Right::none) {
     for (pugi::xml_attribute attribute = node.first_attribute(); attribute;) {
@@ -349,6 +372,13 @@ bool may_write_anything(const std::vector<Permission>& permissions) {
 }
 
 Error denial(const User& user, const std::string& what) {
+  if (user.is_remote_node) {
+    return fail(
+        Errc::permission_denied,
+        formatted("remote node {} is not allowed to change {}. Run the command on a cluster "
+                  "node, or give this node an ACL role",
+                  user.name, what));
+  }
   return fail(Errc::permission_denied,
               formatted("the cluster's ACLs do not allow {} to change {}", user.name, what));
 }
@@ -356,17 +386,23 @@ Error denial(const User& user, const std::string& what) {
 /// `make` applies the user's change to a copy of the document.
 template <class Make>
 Status judge(const Document& document, const User& user, Make make, bool protects_hidden = false) {
-  if (!is_restricted(document, user)) {
+  const bool has_only_roles = is_restricted(document, user);
+  if (!has_only_roles && !user.is_remote_node) {
     return Done{};
   }
   const std::vector<Permission> permissions = permissions_of(document, user);
   Document after = document;
   if (Status done = make(after); !done) {
     // The error could reveal the configuration to a user who may change nothing.
-    return may_write_anything(permissions) ? std::move(done) : Status(denial(user, "anything"));
+    return !has_only_roles || may_write_anything(permissions) ? std::move(done)
+                                                              : Status(denial(user, "anything"));
   }
-  const Permissions old_permissions(permissions, document.root());
-  const Permissions new_permissions(permissions, after.root());
+  Permissions old_permissions(permissions, document.root());
+  Permissions new_permissions(permissions, after.root());
+  if (!has_only_roles) {
+    old_permissions.add_rights_of_remote(document, document.root(), user.name);
+    new_permissions.add_rights_of_remote(document, after.root(), user.name);
+  }
   Comparison comparison(old_permissions, new_permissions, protects_hidden);
   comparison.compare({document.root()}, {after.root()});
   return comparison.refused().empty() ? Status(Done{}) : denial(user, comparison.refused());
@@ -379,6 +415,9 @@ bool is_restricted(const Document& document, const User& user) {
 }
 
 Status may_apply(const Document& document, const Change& change, const User& user) {
+  if (user.is_remote_node && tests_masked_values(change)) {
+    return denial(user, "an element that is selected by its value");
+  }
   return judge(
       document, user, [&](Document& after) { return after.apply(change, {}, WallTime{}); },
       std::ranges::count(change, protect_hidden_elements()) > 0);
@@ -415,14 +454,23 @@ Status may_fence(const Document& document, const std::string& node, const User& 
 }
 
 std::string readable_text(const Document& document, const User& user) {
-  if (!is_restricted(document, user)) {
+  const bool has_only_roles = is_restricted(document, user);
+  if (!has_only_roles && !user.is_remote_node) {
     return document.compact_text();
   }
   Document readable = document;
   pugi::xml_node root = readable.mutable_root();
   const std::vector<Permission> permissions = permissions_of(document, user);
   const Permissions granted(permissions, root);
-  keep_readable(root, granted, Right::none);
+  std::set<std::string> own_resources;
+  if (user.is_remote_node) {
+    for (const ActiveResource& each : active_resources(readable, user.name)) {
+      if (each.agent.standard != "stonith") {
+        own_resources.insert(each.resource.substr(0, each.resource.find(':')));
+      }
+    }
+  }
+  keep_readable(root, granted, has_only_roles ? Right::none : Right::read, own_resources);
   if (may_write_anything(permissions)) {
     readable.set_version(document.version());  // A writer's edits are conditional on it.
   }

@@ -17,10 +17,12 @@ struct User {
   std::string name = "root";
   std::vector<std::string> groups = {};
   bool privileged = true;  ///< root, hacluster: no list ever restricts them
+  /// A remote or guest node. Without enable-acl, it has its roles and those of remote_rights.h.
+  bool is_remote_node = false;
 };
 
-/// Whether ACLs apply to this user. For other users, the functions below allow everything at no
-/// cost.
+/// Whether ACLs apply to this user. For other users, except remote nodes, the functions below allow
+/// everything at no cost.
 bool is_restricted(const Document& document, const User& user);
 
 /// Whether the document's ACLs allow the user this change. Errors: permission_denied names an

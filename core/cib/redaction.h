@@ -12,10 +12,6 @@ class xml_node;
 
 namespace mainstay::cib {
 
-/// Replaces the secret that `element` itself holds, if any: the value of a secret <nvpair>, or the
-/// credentials in the URL of an alert's <recipient>. Does not descend into its children.
-void redact(pugi::xml_node element);
-
 /// Whether an agent or a container receives this XML attribute of `element`: the value of a
 /// parameter, or the options and command of a bundle. Logs and reports show it only if it is
 /// harmless.
@@ -26,8 +22,11 @@ struct MaskedValue {
   std::string value;
 };
 
-/// Like redact() for all elements below `root`. It also masks each value that is passed to an agent
-/// and is not known to be harmless (core/base/harmless_values.h). Returns what it has masked.
+/// Masks the secrets of the element itself, and returns them: the value of a secret <nvpair>, the
+/// credentials in the URL of a <recipient>, and each value that is passed to an agent and is not
+/// known to be harmless (core/base/harmless_values.h).
+std::vector<MaskedValue> mask_secrets(pugi::xml_node element);
+/// The same for all elements below `root`.
 std::vector<MaskedValue> mask_for_report(pugi::xml_node root);
 
 }  // namespace mainstay::cib

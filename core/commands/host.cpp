@@ -2,16 +2,20 @@
 // `mainstay host …`, `pcsd …` and `status pcsd`: hosts that manage each other by their gates.
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <iterator>
 
 #include "core/api/transport/host_key.h"
 #include "core/api/transport/invitation.h"
 #include "core/api/transport/known_hosts.h"
 #include "core/api/transport/tokens.h"
+#include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/read_file.h"
 #include "core/base/saved_state.h"
 #include "core/base/text.h"
+#include "core/cib_edit/remote_nodes.h"
+#include "core/client/cib_file.h"
 #include "core/client/hidden_input.h"
 #include "core/client/invocation.h"
 #include "core/commands/groups.h"
@@ -20,6 +24,7 @@
 #include "core/hosts/gates.h"
 #include "core/hosts/journals.h"
 #include "core/hosts/verbs.h"
+#include "core/ipc/command_report.h"
 
 namespace mainstay::cli {
 namespace {
@@ -268,7 +273,25 @@ int send_certificate(const Invocation& /*invocation*/) {
 }
 
 /// For mainstay-session: another host's order on stdin, what became of it on stdout.
+/// `host auth` makes two hosts trust each other, but a remote node must not control its cluster.
+Status check_ordering_host() {
+  const char* const host =
+      std::getenv(ipc::kOrderingHostVariable);  // NOLINT(concurrency-mt-unsafe)
+  const auto stored = host == nullptr ? Error{} : read_cib_file(RebootState::kCib);
+  if (!stored || !std::ranges::contains(cib_edit::remote_node_names(*stored), host)) {
+    return Done{};
+  }
+  return fail(
+      Errc::permission_denied,
+      formatted("remote node {} is not allowed to manage a cluster node. Run the command on "
+                "a cluster node",
+                host));
+}
+
 int obey(const Invocation& /*invocation*/) {
+  if (const Status allowed = check_ordering_host(); !allowed) {
+    return print_error(allowed.error());
+  }
   const auto text = read_file("-", kMaxOrder);
   const auto action = text ? decode_host_action(*text) : Result<HostAction>(text.error());
   if (!action) {

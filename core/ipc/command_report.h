@@ -13,6 +13,8 @@ namespace mainstay::ipc {
 
 /// Names the descriptor to which `mainstay` writes the report, instead of printing to stderr.
 inline constexpr const char* kReportVariable = "MAINSTAY_REPORT_FD";
+/// The name of the host whose order `mainstay host order` carries out.
+inline constexpr const char* kOrderingHostVariable = "MAINSTAY_ORDERING_HOST";
 
 struct CommandReport {
   std::vector<std::string> messages = {};

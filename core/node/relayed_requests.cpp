@@ -46,13 +46,14 @@ void RelayedRequests::take_request(const controller::Relayed& relayed) {
     reply_on(origin, {.error = request.error()});
     return;
   }
-  Peer peer{.user = {.name = relayed.node, .privileged = false},
+  Peer peer{.user = {.name = relayed.node, .privileged = false, .is_remote_node = true},
             .command = request->command,
             .remote_node = relayed.node};
   if (auto* set = std::get_if<ipc::ChangeAttribute>(&request->request);
       set != nullptr && (set->node.empty() || set->node == relayed.node)) {
     set->node = relayed.node;
-    peer.user.privileged = true;  // Its native agents set its attributes without ACLs, too.
+    // Its native agents set its attributes without ACLs, too.
+    peer.user = {.name = relayed.node};
   }
   link->second[relayed.id] = ++last_request_;
   requests_[last_request_] = origin;

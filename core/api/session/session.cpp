@@ -138,6 +138,7 @@ void Session::log_in(const HostLogin& host) {
     return;
   }
   host_ = *name;
+  ::setenv(ipc::kOrderingHostVariable, host_.c_str(), 1);  // NOLINT(concurrency-mt-unsafe)
   answer(0, {});
 }
 

@@ -7,6 +7,7 @@ import time
 import pytest
 
 from harness import files, web_cluster
+from harness.bmc import PASSWORD
 from harness.remote_cluster import DEBS, FAR, KEY, SECRET, TOOLS, RemoteCluster
 from harness.running import ROOT
 
@@ -58,6 +59,10 @@ def check_monitoring(cluster):
 def test_resources_outlive_the_connection(lab, cluster):
     cluster.add_remote()
     add_services(cluster)
+    cluster.type(FAR, "mainstay stonith config", expect=r"password=\*+", reject=PASSWORD)
+    for line in ("resource create Own ocf:heartbeat:Dummy", "property set stonith-enabled=false", "stonith fence node1"):
+        cluster.type(FAR, f"mainstay {line}", code=1, expect=f"remote node {FAR} is not allowed to change")
+    cluster.type(FAR, f"{TOOLS}/crm_attribute -l forever -n data-status -v LATEST && {TOOLS}/crm_attribute -n db_REPL_INFO -s db -v far1")
     cluster.type(FAR, f"{TOOLS}/crm_node -n; {TOOLS}/crm_attribute -l reboot -n color -v red", expect=f"^{FAR}$")
     check_monitoring(cluster)
     before = cluster.actions()

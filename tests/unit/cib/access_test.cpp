@@ -166,7 +166,7 @@ TEST(Access, ToReadAPasswordIsTheRightToChangeIt) {
 TEST(Access, OfAGroupIsThatOfItsMembers) {
   const Document cib = cluster({kReadAll});
   EXPECT_THAT(readable_text(cib, {.name = "bob", .groups = {"ops"}, .privileged = false}),
-              HasSubstr("secret"));
+              HasSubstr("IPaddr2"));
   EXPECT_EQ(readable_text(cib, {.name = "ops", .groups = {}, .privileged = false}), "<cib/>");
 }
 
