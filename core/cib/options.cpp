@@ -176,6 +176,10 @@ constexpr auto kOptions = std::to_array<Option>({
     {kResource, "agent-implementation", Kind::text, "", kAgents,
      "Set to 'shell' to run the agent's script even if a native agent exists. By default, the "
      "native agent is preferred"},
+    {kResource, "allow-data-loss", Kind::boolean, "false", kScheduler,
+     "Whether the cluster may promote a replica that is known to lack acknowledged data. Set it "
+     "for a cache",
+     "", "0.6"},
     {kResource, "allow-migrate", Kind::boolean, "false", kScheduler,
      "Whether the cluster moves the resource by live migration instead of stopping and starting "
      "it. The agent must support migrate_to and migrate_from"},

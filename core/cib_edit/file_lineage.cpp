@@ -13,6 +13,7 @@
 #include "core/cib/node_names.h"
 #include "core/cib/print.h"
 #include "core/cib/query.h"
+#include "core/model/data_standing.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -43,11 +44,12 @@ std::optional<Lineage> lineage_in(std::string_view text) {
   return lineage;
 }
 
-/// Removes what mainstayd records by itself whenever a node starts: its watchdog, and the entry of
-/// a node that `file` does not list.
+/// Removes what mainstayd records by itself: watchdogs, data records, and the entry of a node that
+/// `file` does not list.
 void remove_own_records(pugi::xml_node nodes, const cib::Document& file) {
   for (const pugi::xpath_node& pair : nodes.select_nodes("node/instance_attributes/nvpair")) {
-    if (pair.node().attribute("name").value() == cib::kRecordedWatchdog) {
+    if (const std::string_view name = pair.node().attribute("name").value();
+        name == cib::kRecordedWatchdog || name.starts_with(model::kDataStandingPrefix)) {
       pair.parent().remove_child(pair.node());
     }
   }

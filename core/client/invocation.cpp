@@ -35,10 +35,10 @@ int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuil
   };
   auto [end, change] = apply_as_agreed(invocation, read, [&](const Snapshot& at) {
     auto built = build(at);
-    if (const auto broken =
-            built ? forecast::promoted_by(built->edits, at) : forecast::BrokenReplicas();
-        !broken.empty()) {
-      built->warnings.push_back(forecast::promotion_risk_text(broken));
+    if (built) {
+      const Status accepted = forecast::accept_if_forced(
+          *built, at.cib, forecast::promoted_by(built->edits, at), invocation.force);
+      built = accepted ? std::move(built) : within("nothing was changed", accepted.error());
     }
     if (built && is_only_planned(invocation)) {
       add_slow_warnings(*built);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `resource move`, `restart` and `delete`: changes that wait for the cluster in between.
 #include <algorithm>
+#include <optional>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -97,9 +98,17 @@ Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at, bool 
   }
   auto move = forecast::plan_move(
       at.cib, at.now, {args[0], args.size() == 2 ? args[1] : "", invocation.has("promoted")});
-  const Status foreseen = move && is_foreseen
-                              ? forecast::foresee(at.cib, at.now, *move, invocation.has("strict"))
-                              : Done{};
+  // The forecast ignores the records, so that a broken replica is named as the cause of a refusal.
+  const cib::Change acceptance =
+      forecast::acceptance_of_loss(at.cib, forecast::broken_replicas(at));
+  std::optional<cib::Document> assumed;
+  if (!acceptance.empty() && !assumed.emplace(at.cib).apply(acceptance, {}, at.now.utc)) {
+    assumed.reset();
+  }
+  const Status foreseen =
+      move && is_foreseen
+          ? forecast::foresee(assumed ? *assumed : at.cib, at.now, *move, invocation.has("strict"))
+          : Done{};
   return foreseen ? move : foreseen.error();
 }
 
@@ -107,16 +116,17 @@ Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at, bool 
 Result<CibChange> safe_constraint(const Invocation& invocation, const Snapshot& at,
                                   const Move& move) {
   auto change = forecast::constraint_for(at.cib, move);
-  const auto broken =
-      change ? forecast::promoted_by(change->edits, at) : forecast::BrokenReplicas();
-  if (!broken.empty() && !invocation.force) {
-    return fail(Errc::conflict, formatted("Unable to move resource '{}' (nothing was changed): {}",
-                                          move.resource, forecast::promotion_refusal_text(broken)));
+  if (!change) {
+    return change;
   }
-  if (!broken.empty()) {
-    change->warnings.push_back(forecast::promotion_risk_text(broken));
-  }
-  return change;
+  cib::Change with_loss = forecast::acceptance_of_loss(at.cib, forecast::broken_replicas(at));
+  with_loss.append_range(change->edits);
+  const Status accepted = forecast::accept_if_forced(
+      *change, at.cib, forecast::promoted_by(with_loss, at), invocation.force);
+  return accepted ? change
+                  : within(formatted("Unable to move resource '{}' (nothing was changed)",
+                                     move.resource),
+                           accepted.error());
 }
 
 /// The state from which a move is planned.
@@ -298,11 +308,10 @@ Status await_change(const CibAccess& access, const Pause& pause, bool runs, Dura
 
 /// The agents choose a new primary after a restart, which no simulation can predict.
 void warn_of_broken_replicas(CibChange& change, const Snapshot& at, const std::string& id) {
-  const auto state =
-      has_details(at) ? scheduler::read_cluster_state(at.cib.root(), at.now) : Error{};
-  auto broken = state ? forecast::broken_replicas(*state, at.cluster->private_attributes)
-                      : forecast::BrokenReplicas();
-  std::erase_if(broken, [&id](const auto& replica) { return replica.clone != id; });
+  auto broken = forecast::broken_replicas(at);
+  std::erase_if(broken, [&id](const auto& replica) {
+    return replica.clone != id || replica.is_barred() || replica.allows_data_loss;
+  });
   if (!broken.empty()) {
     change.warnings.push_back("the restart may promote " + forecast::replicas_text(broken) +
                               ", which can lose acknowledged writes");
@@ -454,6 +463,14 @@ Result<CommandResult> clear_relocations(const Snapshot& at, const CommandArgs& /
   return CommandResult(change);
 }
 
+Result<CommandResult> accept_loss(const Snapshot& at, const CommandArgs& request) {
+  if (request.args.size() != 2) {
+    return fail(Errc::invalid_input, "'resource accept-loss' requires a resource ID and a node");
+  }
+  auto change = forecast::accept_loss(at, request.args[0], request.args[1]);
+  return change ? Result<CommandResult>(std::move(*change)) : change.error();
+}
+
 constexpr auto kRelocateCommands = command_table({
     {.names = "show,dry-run",
      .text = "Show which resources would move, and to which nodes",
@@ -509,6 +526,16 @@ constexpr auto kResourceRelocationCommands = command_table({
                 "mainstay resource move db-clone node2 --promoted",
      .run = remote_with_dry_run(move_resource),
      .options = kMoveOptions,
+     .can_wait = true},
+    {.names = "accept-loss",
+     .text =
+         "Allow the promotion of a replica that lacks acknowledged data\n"
+         "The cluster promotes only a replica that was fit while the primary last worked. If "
+         "that primary is lost for good, this command lets NODE replace it. The writes that NODE "
+         "has missed are lost.",
+     .args = "ID NODE",
+     .example = "mainstay resource accept-loss db-clone node2",
+     .run = accept_loss,
      .can_wait = true},
     {.names = "relocate",
      .text = "Move resources to their preferred nodes, ignoring stickiness",

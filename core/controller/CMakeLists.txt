@@ -12,7 +12,7 @@ mainstay_library(controller
     quorum/authority.cpp quorum/contact.cpp quorum/silent_members.cpp quorum/votes.cpp
     storage/configuration_storage.cpp storage/durability.cpp storage/live_migrations.cpp storage/predecessor.cpp
     storage/restart_recorder.cpp
-    clients/clients.cpp clients/fencing_requests.cpp clients/record_keeper.cpp
+    clients/clients.cpp clients/data_recorder.cpp clients/fencing_requests.cpp clients/record_keeper.cpp
     transition/action_budget.cpp transition/former_relations.cpp transition/owed_notifications.cpp transition/scheduler.cpp
     transition/transition.cpp transition/transitions.cpp
     fencing/fencing_coordinator.cpp fencing/latecomers.cpp

@@ -338,6 +338,7 @@ void Controller::State::settle() {
     for (const std::string& instance : records_.advance(departure_.is_leaving())) {
       node_.emit(local_.changed(instance, node_.now().steady));
     }
+    data_.advance();
     recorder_.save();
     storage_.review_lagging();
     clients_.answer_stored(storage_);

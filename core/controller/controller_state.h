@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/controller/clients/data_recorder.h"
 #include "core/controller/clients/record_keeper.h"
 #include "core/controller/context/inbox.h"
 #include "core/controller/controller.h"
@@ -72,6 +73,7 @@ class Controller::State {
   Clients clients_{node_};
   FencingRequests fencing_requests_{node_, clients_};
   RecordKeeper records_{node_, clients_, recorder_};
+  DataRecorder data_{node_, local_, records_};
   FencingCoordinator fencer_{node_};
   RemoteSessions sessions_;
   RemoteDeadlines deadlines_{node_};
@@ -82,7 +84,8 @@ class Controller::State {
   Departure departure_;
   Join join_;
   LocalActions local_actions_;
-  AttributeHandler attribute_handler_{node_, {replica_, attributes_, clients_, sessions_, dc_}};
+  AttributeHandler attribute_handler_{node_,
+                                      {replica_, attributes_, clients_, data_, sessions_, dc_}};
   ActionHandler action_handler_{
       node_, {replica_, history_, migrations_, sessions_, dc_, local_actions_, attribute_handler_}};
   ChangeHandler change_handler_{

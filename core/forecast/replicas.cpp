@@ -3,12 +3,18 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <string_view>
 #include <utility>
 
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/data_records.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
 #include "core/forecast/forecast.h"
+#include "core/model/operation_codes.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::forecast {
@@ -19,6 +25,76 @@ bool has_unfit_instance(const model::PrivateAttributes& reports) {
     return std::ranges::any_of(model::details_on(reports, node.first),
                                [](const auto& each) { return each.second.is_unfit(); });
   });
+}
+
+/// These scripts keep a replica promotable whatever its state. Plugins check it.
+bool needs_check(std::string_view provider, std::string_view type) {
+  return provider == "heartbeat" && cib::is_one_of(type, {"mariadb", "redis"});
+}
+
+bool has_script_that_needs_check(const cib::Document& cib) {
+  return cib.root().child("configuration").child("resources").find_node([](pugi::xml_node each) {
+    return needs_check(each.attribute("provider").value(), each.attribute("type").value());
+  });
+}
+
+/// The details precede the result of a monitor.
+bool awaits_first_monitor(const model::NodeState& node, const model::Resource& instance) {
+  const auto history =
+      std::ranges::find(node.history, instance.name_in_history(), &model::HistoryResource::id);
+  const auto is_recurring = [](const auto& each) { return each.interval > Duration{0}; };
+  const auto is_result = [&](const model::HistoryEntry& entry) {
+    return is_recurring(entry) && entry.status != model::kOpPending;
+  };
+  return std::ranges::any_of(instance.operations, is_recurring) &&
+         (history == node.history.end() || std::ranges::none_of(history->entries, is_result));
+}
+
+/// `details`: those of the instance's node.
+std::optional<BrokenReplica> as_broken(const model::ClusterState& state,
+                                       const model::Resource& instance,
+                                       const model::AgentDetails& details) {
+  const model::NodeState& node = state.nodes[static_cast<std::size_t>(instance.running_on.front())];
+  BrokenReplica replica{.clone = state.resource(state.top_of(instance.parent)).base,
+                        .node = node.name,
+                        .summary = details.summary,
+                        .primitive = instance.base,
+                        .allows_data_loss = instance.allows_data_loss};
+  if (!model::recorded_primitives(state, instance).empty()) {
+    replica.standing = model::data_standing(node, instance.base);
+  }
+  if (details.is_unfit()) {
+    return replica;
+  }
+  if (!details.is_fit && needs_check(instance.agent.provider, instance.agent.type) &&
+      !instance.allows_data_loss && !instance.meta.contains("agent-implementation") &&
+      !awaits_first_monitor(node, instance)) {
+    replica.cause = BrokenReplica::Cause::unchecked;
+    if (replica.summary.empty()) {
+      replica.summary =
+          instance.agent.type == "mariadb"
+              ? "not checked: that requires a monitor and the package mainstay-agent-mariadb"
+              : "not checked: that requires a monitor, and parameters that the plugin supports";
+    }
+    return replica;
+  }
+  replica.cause = BrokenReplica::Cause::recorded;
+  replica.summary = instance.managed ? "not yet known to have caught up with the primary"
+                                     : "not checked in maintenance mode";
+  return replica.is_barred() ? std::optional(replica) : std::nullopt;
+}
+
+bool lacks_primary(const BrokenReplica& replica, const Providers& after) {
+  const auto promoted = after.find({replica.clone, true});
+  const auto running = after.find({replica.primitive, false});
+  return promoted != after.end() && promoted->second.empty() && running != after.end() &&
+         std::ranges::contains(running->second, replica.node);
+}
+
+Providers providers_after(const cib::Change& change, const cib_edit::Snapshot& at) {
+  cib::Document future = at.cib;
+  return future.apply(change, {}, at.now.utc) ? settle(future, {}, at.now).value_or({}).after
+                                              : Providers();
 }
 
 }  // namespace
@@ -54,39 +130,145 @@ bool is_replica(const model::ClusterState& state, const model::Resource& instanc
 BrokenReplicas broken_replicas(const model::ClusterState& state,
                                const model::PrivateAttributes& reports) {
   BrokenReplicas broken;
-  if (!has_unfit_instance(reports)) {
-    return broken;
-  }
-  Providers providers = providers_of(state);
-  for (const auto& [index, node, details] : details_of(state, reports)) {
-    const std::string& clone = state.resource(state.top_of(index)).base;
-    if (details.is_unfit() && is_replica(state, state.resource(index)) &&
-        !providers[{clone, true}].empty()) {
-      broken.push_back({clone, node, details.summary});
+  std::map<std::string, std::map<std::string, model::AgentDetails>> by_node;
+  for (const model::Resource& instance : state.resources) {
+    if (instance.variant != model::Variant::primitive || instance.parent < 0 ||
+        !is_replica(state, instance)) {
+      continue;
+    }
+    const std::string& node = state.nodes[static_cast<std::size_t>(instance.running_on[0])].name;
+    if (!reports.contains(node)) {
+      continue;  // It is a file.
+    }
+    const auto [details, is_new] = by_node.try_emplace(node);
+    if (is_new) {
+      details->second = model::details_on(reports, node);
+    }
+    if (auto replica = as_broken(state, instance, details->second[instance.name_in_history()])) {
+      broken.push_back(std::move(*replica));
     }
   }
+  Providers providers = broken.empty() ? Providers() : providers_of(state);
+  std::erase_if(broken, [&](const auto& each) { return providers[{each.clone, true}].empty(); });
   return broken;
+}
+
+BrokenReplicas broken_replicas(const cib_edit::Snapshot& at) {
+  if (!at.cluster || !(has_unfit_instance(at.cluster->private_attributes) ||
+                       !cib::data_records(at.cib).empty() || has_script_that_needs_check(at.cib))) {
+    return {};
+  }
+  const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
+  return state ? broken_replicas(*state, at.cluster->private_attributes) : BrokenReplicas();
 }
 
 BrokenReplicas promoted_among(BrokenReplicas replicas, const Providers& after) {
   std::erase_if(replicas, [&after](const BrokenReplica& replica) {
     const auto promoted = after.find({replica.clone, true});
-    return promoted == after.end() || !std::ranges::binary_search(promoted->second, replica.node);
+    return replica.allows_data_loss || promoted == after.end() ||
+           !std::ranges::binary_search(promoted->second, replica.node);
+  });
+  return replicas;
+}
+
+BrokenReplicas relied_on(BrokenReplicas replicas, const Providers& after) {
+  std::erase_if(replicas, [&after](const BrokenReplica& replica) {
+    return promoted_among({replica}, after).empty() &&
+           !(replica.is_barred() && lacks_primary(replica, after));
   });
   return replicas;
 }
 
 BrokenReplicas promoted_by(const cib::Change& change, const cib_edit::Snapshot& at) {
-  if (!at.cluster || !has_unfit_instance(at.cluster->private_attributes)) {
+  const BrokenReplicas broken = broken_replicas(at);
+  const BrokenReplicas needed =
+      broken.empty() ? broken : relied_on(broken, providers_after(change, at));
+  if (std::ranges::none_of(needed, &BrokenReplica::is_barred)) {
+    return needed;
+  }
+  // The change itself may forbid a primary.
+  cib::Change with_loss = acceptance_of_loss(at.cib, needed);
+  with_loss.append_range(change);
+  return promoted_among(needed, providers_after(with_loss, at));
+}
+
+cib::Change acceptance_of_loss(const cib::Document& cib, const BrokenReplicas& replicas) {
+  cib::Change change;
+  for (const BrokenReplica& replica : replicas) {
+    if (replica.standing) {
+      change.append_range(cib::record_standings(cib, replica.primitive,
+                                                {{replica.node, model::DataStanding::accepted}}));
+    }
+  }
+  return change;
+}
+
+Status accept_if_forced(cib_edit::CibChange& change, const cib::Document& cib,
+                        const BrokenReplicas& promoted, bool is_forced) {
+  if (promoted.empty()) {
+    return Done{};
+  }
+  if (!is_forced) {
+    return fail(Errc::conflict, promotion_refusal_text(promoted));
+  }
+  change.edits.append_range(acceptance_of_loss(cib, promoted));
+  change.warnings.push_back(promotion_risk_text(promoted));
+  return Done{};
+}
+
+Strings withheld_replicas(const model::ClusterState& state, const model::Resource& clone) {
+  if (!requires_promotion(clone) || clone.children.empty()) {
     return {};
   }
+  const Strings recorded = model::recorded_primitives(state, state.resource(clone.children[0]));
+  if (recorded.empty()) {
+    return {};
+  }
+  Strings nodes;
+  for (const model::Resource& instance : state.resources) {
+    if (instance.base != recorded.front() || instance.running_on.empty()) {
+      continue;
+    }
+    const model::NodeState& node = state.nodes[static_cast<std::size_t>(instance.running_on[0])];
+    if (instance.role == model::Role::promoted) {
+      return {};
+    }
+    if (is_replica(state, instance) && model::lacks_data(node, recorded)) {
+      nodes.push_back(node.name);
+    }
+  }
+  return nodes;
+}
+
+Result<cib_edit::CibChange> accept_loss(const cib_edit::Snapshot& at, const std::string& id,
+                                        const std::string& node) {
   const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
-  cib::Document future = at.cib;
-  if (!state || !future.apply(change, {}, at.now.utc)) {
-    return {};
+  if (!state) {
+    return state.error();
   }
-  return promoted_among(broken_replicas(*state, at.cluster->private_attributes),
-                        settle(future, {}, at.now).value_or({}).after);
+  const auto named = std::ranges::find(state->resources, id, &model::Resource::base);
+  if (named == state->resources.end()) {
+    return cib_edit::no_such_resource(id);
+  }
+  const model::Resource& clone =
+      state->resource(state->top_of(static_cast<int>(named - state->resources.begin())));
+  if (!std::ranges::contains(withheld_replicas(*state, clone), node)) {
+    return fail(Errc::conflict,
+                formatted("cannot accept a loss for {0}: it has a primary, or {1} does not run an "
+                          "outdated replica of it. To replace a primary that works, run: mainstay "
+                          "resource move {0} {1} --promoted --force",
+                          clone.id, node));
+  }
+  cib_edit::CibChange change;
+  for (const std::string& primitive :
+       model::recorded_primitives(*state, state->resource(clone.children.front()))) {
+    change.edits.append_range(
+        cib::record_standings(at.cib, primitive, {{node, model::DataStanding::accepted}}));
+  }
+  change.warnings.push_back(formatted(
+      "the writes to {} that {} has missed are lost when it is promoted", clone.id, node));
+  change.expected.push_back({clone.id, cib_edit::Expectation::Kind::on_node, node, true});
+  return change;
 }
 
 std::string node_and_cause(const BrokenReplica& replica) {

@@ -212,6 +212,7 @@ struct Resource {
   bool removed_filler = false;
   bool critical = true;
   bool self_healing = false;
+  bool allows_data_loss = false;
   bool maintenance = false;
   bool failure_ignored = false;
   bool start_pending = false;

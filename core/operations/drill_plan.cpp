@@ -143,7 +143,9 @@ forecast::BrokenReplicas replicas_at_risk(const forecast::Situation& cluster,
           : "";
   forecast::BrokenReplicas replicas = cluster.broken;
   std::erase_if(replicas, [&](const forecast::BrokenReplica& replica) {
-    return replica.clone != clone && forecast::promoted_among({replica}, result.after).empty();
+    const bool may_be_chosen =
+        replica.clone == clone && !replica.is_barred() && !replica.allows_data_loss;
+    return !may_be_chosen && forecast::relied_on({replica}, result.after).empty();
   });
   return replicas;
 }
@@ -225,14 +227,14 @@ Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget tar
   plan.fenced_primaries = promoted_on(cluster.state, plan.fenced);
   plan.obstacle = why_inapplicable(cluster, plan);
   plan.is_inapplicable = !plan.obstacle.empty();
+  plan.broken = replicas_at_risk(cluster, instance, *result);
+  if (plan.obstacle.empty() && !plan.broken.empty() && !is_forced) {
+    plan.obstacle = forecast::promotion_refusal_text(plan.broken);
+  }
   if (plan.obstacle.empty()) {
     plan.obstacle = instance != nullptr && !is_monitored(*instance)
                         ? "the resource has no recurring monitor, so a failure is not detected"
                         : why_no_recovery(cluster, plan, *result);
-  }
-  plan.broken = replicas_at_risk(cluster, instance, *result);
-  if (plan.obstacle.empty() && !plan.broken.empty() && !is_forced) {
-    plan.obstacle = forecast::promotion_refusal_text(plan.broken);
   }
   plan.stops_resource = instance != nullptr && has_node_access && plan.fenced.empty() &&
                         instance->role != model::Role::promoted &&

@@ -153,13 +153,13 @@ Result<RebootPlan> plan_reboot(const forecast::Situation& cluster, const RebootR
   if (!result) {
     return result.error();
   }
+  if (const auto broken = forecast::relied_on(cluster.broken, result->after);
+      plan.obstacle.empty() && !broken.empty() && !record.is_forced) {
+    plan.obstacle = forecast::promotion_refusal_text(broken);
+  }
   if (plan.obstacle.empty() && !result->lost.empty() && !record.is_forced) {
     plan.obstacle = formatted("no other node can run {}. Use --force to accept their downtime",
                               forecast::short_list(result->lost));
-  }
-  if (const auto broken = forecast::promoted_among(cluster.broken, result->after);
-      plan.obstacle.empty() && !broken.empty() && !record.is_forced) {
-    plan.obstacle = forecast::promotion_refusal_text(broken);
   }
   plan.actions = result->actions;
   plan.record.keeps_standby = node->standby;

@@ -15,6 +15,7 @@ namespace mainstay::cli {
 namespace {
 
 constexpr Duration kReplicaCheckLimit = std::chrono::seconds(60);
+constexpr Duration kRecordLimit = std::chrono::seconds(5);
 
 /// A node, and the name of an instance in its history.
 using ReplicaName = std::pair<std::string, std::string>;
@@ -34,6 +35,17 @@ std::set<ReplicaName> reporting_replicas(const Snapshot& at, const model::Cluste
     }
   }
   return replicas;
+}
+
+/// The node of the primary records a fitness after its next monitor.
+Status await_records(ClusterWatch& watch) {
+  const TimePoint end = monotonic_now() + kRecordLimit;
+  return watch.until("the record of the replicas", [&](const Observation& now) {
+    return end <= now.at ||
+           !std::ranges::contains(
+               forecast::broken_replicas(now.state, now.snapshot.cluster->private_attributes),
+               forecast::BrokenReplica::Cause::recorded, &forecast::BrokenReplica::cause);
+  });
 }
 
 Error unchecked(const std::string& cause) {
@@ -81,15 +93,18 @@ Status check_replicas(const Invocation& invocation, ClusterWatch& watch) {
     return unchecked(applied.error().context);
   }
   const TimePoint end = monotonic_now() + kReplicaCheckLimit;
-  return watch.until("the check of the replicas", [&](const Observation& now) -> Result<bool> {
-    const auto has_result = [&now](const ReplicaName& replica) {
-      return !cib_edit::forget_monitors(now.snapshot.cib, replica.first, replica.second).empty();
-    };
-    // An idle cluster has also recovered a replica whose monitor has failed.
-    const bool is_done = now.is_idle() || std::ranges::all_of(replicas, has_result);
-    return is_done || now.at < end ? Result<bool>(is_done)
-                                   : unchecked("their monitors have not ended in time");
-  });
+  const Status checked =
+      watch.until("the check of the replicas", [&](const Observation& now) -> Result<bool> {
+        const auto has_result = [&now](const ReplicaName& replica) {
+          return !cib_edit::forget_monitors(now.snapshot.cib, replica.first, replica.second)
+                      .empty();
+        };
+        // An idle cluster has also recovered a replica whose monitor has failed.
+        const bool is_done = now.is_idle() || std::ranges::all_of(replicas, has_result);
+        return is_done || now.at < end ? Result<bool>(is_done)
+                                       : unchecked("their monitors have not ended in time");
+      });
+  return checked ? await_records(watch) : checked;
 }
 
 }  // namespace mainstay::cli

@@ -139,6 +139,7 @@ void AttributeHandler::apply(std::uint32_t from, WallTime sent, const NodeAttrib
                       node_.attributes().value(message.node, message.name), message.value})}});
   }
   const bool changed = parts_.replica.apply(message);
+  parts_.data.note(message);
   const bool is_held = !changed && message.dampening > Duration{0};
   const auto value = is_held ? message.value : node_.attributes().value(message.node, message.name);
   if (changed && !model::is_agent_report(message.name)) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/controller/clients/clients.h"
+#include "core/controller/clients/data_recorder.h"
 #include "core/controller/dc/designated_controller.h"
 #include "core/controller/local/attribute_sender.h"
 #include "core/controller/remote/remote_sessions.h"
@@ -21,6 +22,7 @@ class AttributeHandler {
     Replica& replica;
     AttributeSender& attributes;
     Clients& clients;
+    DataRecorder& data;
     RemoteSessions& sessions;
     DesignatedController& dc;
   };

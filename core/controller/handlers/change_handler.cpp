@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/change_text.h"
+#include "core/cib/data_records.h"
 #include "core/cib/query.h"
 
 namespace mainstay::controller {
@@ -56,10 +57,13 @@ void ChangeHandler::on(const ChangeCib& event) {
 }
 
 void ChangeHandler::on(const ReplaceCib& event) {
-  if (parts_.clients.accept(event) &&
-      parts_.clients.permit(event.request, cib::may_replace(node_.cib(), event.xml, event.user))) {
+  if (!parts_.clients.accept(event)) {
+    return;
+  }
+  std::string xml = cib::with_data_records(event.xml, node_.cib());
+  if (parts_.clients.permit(event.request, cib::may_replace(node_.cib(), xml, event.user))) {
     parts_.clients.sent(event.request);
-    node_.send(SwapCib{event.request, event.xml, event.origin});
+    node_.send(SwapCib{event.request, std::move(xml), event.origin});
   }
 }
 

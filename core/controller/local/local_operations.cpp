@@ -241,6 +241,11 @@ std::optional<OperationResult> LocalOperations::result_to_report(
   }
   Recurring& entry = recurring->second;
   entry.running = 0;
+  if (outcome.status == model::OperationStatus::done &&
+      (outcome.exit_code == model::kOcfRunningPromoted ||
+       outcome.exit_code == model::kOcfDegradedPromoted)) {
+    entry.found_promoted = outcome.call_id;
+  }
   schedule_next(entry, now, effects);
   if (std::exchange(entry.hinted, false)) {
     follow_hint(entry, now, effects);
@@ -335,6 +340,18 @@ void LocalOperations::remark(const model::ActionOutcome& outcome, Recurring& ent
                             {"recently_ms", std::to_string(entry.latency.recent().count())},
                             {"usually_ms", std::to_string(entry.latency.usual().count())},
                             {"timeout_ms", std::to_string(entry.action.timeout().count())}}});
+}
+
+std::optional<std::uint64_t> LocalOperations::last_found_promoted(
+    const std::string& resource) const {
+  std::optional<std::uint64_t> last;
+  for (auto each = timers_.lower_bound({resource, "monitor"});
+       each != timers_.end() && each->first.resource == resource &&
+       each->first.operation == "monitor";
+       ++each) {
+    last = std::max(last.value_or(0), recurring_.at(each->second).found_promoted);
+  }
+  return last;
 }
 
 std::vector<model::MonitorTimes> LocalOperations::times() const {

@@ -89,6 +89,12 @@ class LocalOperations {
   /// The ordered actions that change the state of a resource and have not ended.
   std::vector<DispatchedAction> unfinished_changes() const;
 
+  /// No action that has begun has this call ID or a higher one.
+  std::uint64_t next_call() const { return next_call_; }
+  /// The call ID of the last run of a recurring monitor that found the resource promoted, or 0.
+  /// None if the resource has no recurring monitor.
+  std::optional<std::uint64_t> last_found_promoted(const std::string& resource) const;
+
   /// Of every recurring operation that has run.
   std::vector<model::MonitorTimes> times() const;
 
@@ -110,9 +116,10 @@ class LocalOperations {
   struct Recurring {
     PackedAction action;
     std::uint64_t timer = 0;
-    std::uint64_t running = 0;  ///< executor's call id while it runs
-    TimePoint due = {};         ///< of the next run by the clock
-    HintPace pace = {};         ///< of runs because of hints
+    std::uint64_t running = 0;         ///< executor's call id while it runs
+    std::uint64_t found_promoted = 0;  ///< the call id of the last such run
+    TimePoint due = {};                ///< of the next run by the clock
+    HintPace pace = {};                ///< of runs because of hints
     Latency latency = {};
     int timeouts = 0;  ///< in a row
     int rc = 0;

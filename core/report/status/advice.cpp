@@ -282,9 +282,11 @@ Advice remedy_of_degradation(const StatusView& view, const Strings& ids) {
   const std::string text = formatted("{}{} {}. ", ids.size() > 1 ? "Each of " : "",
                                      listed_names(ids), forecast::degradation_text(first));
   if (!first.broken.empty()) {
-    return {
-        text + "A failover to that replica can lose acknowledged writes. Repair the replication",
-        {}};
+    return {text + (first.broken.front().is_barred()
+                        ? "The cluster does not promote that replica. Check the replication"
+                        : "A failover to that replica can lose acknowledged writes. Repair the "
+                          "replication"),
+            {}};
   }
   if (first.obstacle == forecast::Obstacle::no_fencing) {
     return {text + "To test the fence devices, run", {"check"}};
@@ -320,6 +322,20 @@ void add_incomplete_elections(const StatusView& view, std::vector<Advice>& all) 
                                "instances are running. For the cause of the missing instances, run",
                                clone.id, clone.children.size()),
                      {"explain", clone.id},
+                     true,
+                     clone.id});
+    }
+  }
+}
+
+void add_withheld_promotions(const model::ClusterState& state, std::vector<Advice>& all) {
+  for (const model::Resource& clone : state.resources) {
+    if (const Strings nodes = forecast::withheld_replicas(state, clone); !nodes.empty()) {
+      all.push_back({formatted("{} has no primary, and the cluster does not promote the outdated "
+                               "replica on {}. Bring back the last primary. Only if its data is "
+                               "lost for good, give up the latest writes",
+                               clone.id, join(nodes, ", ")),
+                     {"resource", "accept-loss", clone.id, nodes.front()},
                      true,
                      clone.id});
     }
@@ -400,6 +416,7 @@ std::vector<Advice> advice(const StatusView& view) {
   add_unguarded_tickets(view.state, all);
   add_switched_off(view.state, all);
   add_failures(view, all);
+  add_withheld_promotions(view.state, all);
   add_incomplete_elections(view, all);
   add_degradations(view, all);
   std::ranges::move(procedure_advice(view), std::back_inserter(all));

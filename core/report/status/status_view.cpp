@@ -269,10 +269,13 @@ void assess_health(StatusView& view, const cib_edit::Snapshot& at) {
                   "and a stonith-watchdog-timeout of at least twice its watchdog-timeout",
                   listed_names(nodes)));
   }
-  view.health = forecast::health_of(
-      {at.cib, view.state, at.now, view.cluster.self.name,
-       forecast::surely_needed_for_quorum(view.cluster), view.cluster.is_device_silent,
-       forecast::broken_replicas(view.state, view.cluster.private_attributes)});
+  // A replica is also unfit if its primary has just failed. The record shows the difference.
+  auto broken = forecast::broken_replicas(view.state, view.cluster.private_attributes);
+  std::erase_if(broken,
+                [](const auto& each) { return each.standing == model::DataStanding::current; });
+  view.health = forecast::health_of({at.cib, view.state, at.now, view.cluster.self.name,
+                                     forecast::surely_needed_for_quorum(view.cluster),
+                                     view.cluster.is_device_silent, std::move(broken)});
 }
 
 std::string outage_notice(const std::string& resource, const model::NodeState& node) {

@@ -91,11 +91,17 @@ class DegradedServices {
   static ProblemRow replica_row(const forecast::BrokenReplica& replica) {
     return {.severity = "warning",
             .title = formatted("The replica of {} on {} is broken", replica.clone, replica.node),
-            .details = replica.summary.empty() ? Strings()
-                                               : Strings{"Its agent reports: " + replica.summary},
+            .details = replica.summary.empty()
+                           ? Strings()
+                           : Strings{(replica.cause == forecast::BrokenReplica::Cause::reported
+                                          ? "Its agent reports: "
+                                          : "Its state: ") +
+                                     replica.summary},
             .remedy = "Repair the replication.",
             .resource = replica.clone,
-            .consequences = {"A failover to that replica can lose acknowledged writes."}};
+            .consequences = {replica.is_barred()
+                                 ? "The cluster does not promote that replica."
+                                 : "A failover to that replica can lose acknowledged writes."}};
   }
 
   /// A fault of the service or of a resource that it requires, or else of a node.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "core/model/data_standing.h"
 #include "core/scheduler/place/assignment.h"
 #include "core/scheduler/read/xml.h"
 
@@ -133,14 +134,18 @@ void add_role_locations(Assignment& work, int instance, int constrained, int nod
   }
 }
 
-void set_priority(Assignment& work, int clone, int instance) {
+/// `recorded`: see model::recorded_primitives().
+void set_priority(Assignment& work, int clone, int instance,
+                  const std::vector<std::string>& recorded) {
   const int node = location_of(work, instance, false);
   if (node < 0) {
     return;
   }
   const Role next = role_of(work, instance, false);
   int& priority = work.priority[at(instance)];
-  if (next == Role::started || next == Role::unknown) {
+  const bool is_outdated = model::lacks_data(work.node(node), recorded) &&
+                           role_of(work, instance, true) != Role::promoted;
+  if (!is_outdated && (next == Role::started || next == Role::unknown)) {
     bool is_default = true;
     priority = promotion_score(work, instance, node, is_default);
     priority = is_default ? -1 : priority;
@@ -319,8 +324,12 @@ void add_promotion_scores(Assignment& work, int clone) {
 void choose_roles(Assignment& work, int clone) {
   auto& counts = work.instances[at(clone)];
   counts = {work.node_count(), 0};
-  for (const int instance : std::vector<int>(work.children(clone))) {
-    set_priority(work, clone, instance);
+  const std::vector<int> instances = work.children(clone);
+  const std::vector<std::string> recorded =
+      instances.empty() ? std::vector<std::string>()
+                        : model::recorded_primitives(work.state, work.resource(instances.front()));
+  for (const int instance : instances) {
+    set_priority(work, clone, instance, recorded);
   }
   sort_for_promotion(work, clone);
   const Resource& r = work.resource(clone);

@@ -83,6 +83,7 @@ void Builder::read_common(Resource& resource) const {
   };
   resource.container = get("container");
   resource.priority = parse_score(get("priority"));
+  resource.allows_data_loss = read_bool(resource.meta, "allow-data-loss", false);
   resource.self_healing = read_bool(resource.meta, "self-healing", options.self_healing);
   // Without stickiness, a retry could move other resources only to balance the nodes.
   const std::string& stickiness = get("resource-stickiness");

@@ -35,6 +35,7 @@ OMITTED = {
     ("resource", "is-managed"): BY_COMMAND,
     ("resource", "maintenance"): BY_COMMAND,
     ("resource", "target-role"): BY_COMMAND,
+    ("resource", "allow-data-loss"): UNSAFE,
     ("resource", "allow-migrate"): "the agent cannot migrate",
     ("resource", "health-check-url"): "the agent has no server",
     **{("resource", name): "the cluster has no remote or guest node"

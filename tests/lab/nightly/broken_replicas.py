@@ -42,9 +42,7 @@ def test_broken_replicas(lab, admin):
     admin.chapter("Two moves at once notice the fault")
     admin.type("node2", "touch /run/broken")
     admin.type("node3", f"{MOVE.format('node2')} & ssh node1 '{MOVE.format('node2')}'; wait", expect=f"(?s){REFUSAL}.*{REFUSAL}")
-    for command in ("drill standby node1 --yes", "cluster rolling-reboot node1 --yes"):
-        admin.type("node3", f"mainstay {command} 2>&1", code=1, expect=REFUSAL)
-    admin.type("node3", "mainstay --plan resource restart db-clone 2>&1", expect="the restart may promote the broken replica")
+    admin.type_until("node3", "mainstay plan --node-down node1", expect=r"Promote db.*node3", reject=r"Promote db.*node2")
 
     admin.chapter("Every view shows the replica, also after restarts of mainstayd")
     for node in ("", "node2", "node1"):
@@ -74,8 +72,17 @@ def test_broken_replicas(lab, admin):
     admin.chapter("A healthy replica may be promoted")
     admin.type("node1", MOVE.format("node3"), expect="is promoted on node 'node3'")
 
-    admin.chapter("A forced drill fails, and a standby only warns")
-    admin.type("node1", "mainstay drill standby node3 --yes --force 2>&1", code=1, expect="acknowledged writes may be lost")
-    admin.type_until("node1", "mainstay status", expect=(r"Promoted: \[ node3 \]", "A replica of db-clone is broken"))
-    admin.type("node1", "mainstay node standby node3 --wait 2>&1", expect=f"Warning: the {REFUSAL}")
-    admin.type_until("node1", "mainstay status", expect=r"Promoted: \[ node2 \]", reject="broken")
+    admin.chapter("A command that needs the broken replica is refused")
+    admin.type("node1", "mainstay node standby node1 --wait")
+    for command in ("node standby node3", "resource ban db-clone node3"):
+        admin.type("node1", f"mainstay {command} 2>&1", code=1, expect=REFUSAL)
+
+    admin.chapter("The cluster waits for the last primary, until the loss is accepted")
+    admin.type("node1", "mainstay cluster stop node3")
+    admin.type_until("node1", "mainstay status wait 30 && mainstay status", expect="accept-loss db-clone node2", reject="Promoted: ")
+    admin.type("node1", "mainstay resource accept-loss db-clone node2 --wait", expect="is promoted on node 'node2'")
+
+    admin.chapter("--force accepts the loss, too")
+    admin.type("node1", "touch /run/broken && mainstay node unstandby node1 --wait")
+    admin.type("node1", "mainstay node standby node2 --force --wait 2>&1", expect="Warning: the broken replica of db-clone on node1")
+    admin.type_until("node1", "mainstay status", expect=r"Promoted: \[ node1 \]")

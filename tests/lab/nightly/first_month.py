@@ -39,6 +39,8 @@ class Month:
             self.step(title, work)
         for breakage in self.guide.breakages:
             self.step(f"replication broken by {breakage.title}", lambda: self.break_replication(breakage, switchover, reboot))
+        for breakage in self.guide.breakages[:1]:
+            self.step(f"loss of the primary after {breakage.title}", lambda: self.lose_primary_of_broken_replica(breakage))
         if self.guide.elects_with_all:
             self.step("restart without the replica", lambda: self.restart_alone(restart))
         self.step("crash of the primary", lambda: self.crash(self.service.primary(), self.guide.resource), is_planned=False)
@@ -80,18 +82,32 @@ class Month:
         self.service.type(replica, f"primary={primary}; {breakage.cause}")
         for command in (switchover, f"{reboot} --yes", f"mainstay drill resource {self.guide.resource} --yes"):
             self.service.type(primary, f"{command} 2>&1", code=1, expect=refusal)
-        self.service.type(primary, CHECK, code=1, expect=f"A replica of {self.guide.resource}-clone is broken")
-        self.service.type(primary, f"mainstay --plan node standby {primary} 2>&1", expect=refusal)
+        self.service.type_until(primary, CHECK, code=1, expect=f"A replica of {self.guide.resource}-clone is broken")
+        self.service.type(primary, f"mainstay node standby {primary} 2>&1", code=1, expect=refusal)
         self.service.type(primary, "mainstay status", expect=f"{replica}: .*{breakage.summary}.*NOT fit for promotion")
         self.service.type(replica, f"primary={primary}; {breakage.repair}")
         self.service.await_redundancy()
         self.switch_over(switchover)
 
+    def lose_primary_of_broken_replica(self, breakage):
+        """The step counts as planned, so that it may lose no record."""
+        primary = self.service.primary()
+        replica = other(primary)
+        self.service.type(replica, f"primary={primary}; {breakage.cause}")
+        self.service.type_until(replica, CHECK, code=1, expect=f"A replica of {self.guide.resource}-clone is broken")
+        self.lab.hosts[primary].power_off()
+        self.service.type_until(replica, "mainstay status wait 30 && mainstay status", expect="accept-loss", reject="Promoted: ")
+        self.lab.bmcs.boot(primary)
+        self.service.type(primary, f"mainstay cluster start --wait={self.service.patience}")
+        self.service.await_writes()
+        self.admin.claim(self.service.primary() == primary, "the last primary has resumed")
+        self.service.type(replica, f"primary={primary}; {breakage.repair}; mainstay resource cleanup")
+
     def restart_alone(self, restart):
         primary = self.service.primary()
         self.service.type(primary, f"mainstay node standby {other(primary)} --wait")
-        self.service.type(primary, restart, code=1)
-        self.service.type_until(primary, "mainstay status", expect="has no primary, because its agent elects one only when all 2 instances")
+        self.service.type(primary, restart)
+        self.service.await_writes()
         self.service.type(primary, f"mainstay node unstandby {other(primary)}")
 
     def restart_daemons(self):

@@ -25,6 +25,7 @@ constexpr auto kLimits = std::to_array<OptionLimit>({
     {cluster, "transition-delay", "2s",
      "Longer delays add up to more than the time for a recovery"},
     {resource, "agent-implementation", "", kOfAgentHost},
+    {resource, "allow-data-loss", "", "Only written scenarios have an agent that reports fitness"},
     {resource, "container", "", kOfGuest},
     {resource, "health-check-url", "", kOfAgentHost},
     {resource, "remote-addr", "", kOfGuest},

@@ -19,7 +19,8 @@ constexpr const char* kTriggerNode = "there";
 constexpr std::string_view kSettings =
     "action-time agents allow-migrate batch-limit bundle check-time clone clone-notify cold "
     "colocation compact dampen deletable device-time dynamic-list early-attributes "
-    "failure-timeout fence-delay fence-reaction fencing group guest host-name monitor-tolerance "
+    "failure-timeout fence-delay fence-reaction fencing fitness group guest host-name "
+    "monitor-tolerance "
     "no-quorum-policy node1-votes nodes old-from old-level on-fail pairs plan-time prefer "
     "priority-fencing-delay promotable quorum random-fence-delay reconnect records reloadable "
     "remotes rule self-healing services silent-monitors silent-starts slow-rings start-delay "

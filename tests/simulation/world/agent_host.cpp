@@ -138,6 +138,9 @@ void AgentHost::run(const executor::RunFrame& frame) {
       .watched = !is_fencing && frame.interval > Duration{0} && world().scenario.has("watched"),
       .reason = {},
       .kinds = outcome.kinds ? std::optional(*outcome.kinds) : std::nullopt};
+  if (!run.details.empty()) {
+    send_frame(executor::ReportFrame{frame.id, model::AgentReport::Kind::details, run.details});
+  }
   if (ended.watched) {
     watched_.insert(frame.resource);
   }

@@ -3,7 +3,9 @@
 #pragma once
 
 #include <functional>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "core/model/attribute.h"
 #include "core/model/operation.h"
@@ -33,6 +35,7 @@ struct AgentRun {
   }
 
   model::ActionOutcome outcome;
+  std::vector<std::string> details;  ///< See model::AgentDetails.
   /// Does not run if the agent host dies first.
   std::function<void()> on_completion;
 };

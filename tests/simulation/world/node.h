@@ -44,8 +44,10 @@ enum class Fault : std::uint8_t {
   agent_exit,  ///< The subject is ACTION:RESOURCE, and the value is the exit code.
   agent_slow,
   monitor_slow,
-  agent_score,  ///< The value is the score that the promotable resource sets in either role.
+  agent_score,      ///< The value is the score that the promotable resource sets in either role.
+  agent_scoreless,  ///< The promotable resource sets no score, except that a stop removes it.
   link_down,
+  replication_broken,
   storage_missing,
   service_fragile,
   service_bound,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/world/resource_agent.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -19,7 +20,8 @@ void publish_score(World& world, Node& node, AgentContext& context, const std::s
     context.set_attribute({.name = "pingd",
                            .value = score ? std::optional("1000") : std::nullopt,
                            .dampening = Duration{score ? world.scenario.number("dampen", 0) : 0}});
-  } else if (primitive_of(instance) == kPromotable) {
+  } else if (primitive_of(instance) == kPromotable &&
+             !(score && node.suffers(Fault::agent_scoreless))) {
     node.has_promotion_score = score.has_value();
     context.set_attribute({.name = "master-" + instance, .value = score});
   }
@@ -63,6 +65,20 @@ int monitor_code(World& world, const Node& node, const std::string& resource) {
     return model::kOcfNotRunning;
   }
   return service->second.promoted ? model::kOcfRunningPromoted : model::kOcfOk;
+}
+
+/// Like a real replica, this one is also unfit without a primary.
+Args details_of(World& world, const Node& node) {
+  const auto has_primary = [](const Node& each) {
+    const auto service = each.services.find(kPromotable);
+    return service != each.services.end() && service->second.promoted;
+  };
+  if (has_primary(node)) {
+    return {"summary=primary"};
+  }
+  const bool is_fit =
+      !node.suffers(Fault::replication_broken) && std::ranges::any_of(world.nodes, has_primary);
+  return {formatted("fit_for_promotion={}", is_fit)};
 }
 
 void end_service(World& world, Node& node, const std::string& resource) {
@@ -124,6 +140,10 @@ AgentRun run_working_agent(World& world, Node& node, AgentContext& context,
   const std::string& action = request.action;
   if (action == "monitor") {
     AgentRun run(monitor_code(world, node, request.resource), took);
+    if (world.scenario.has("fitness") && request.resource == kPromotable &&
+        request.interval > Duration{0}) {
+      run.details = details_of(world, node);
+    }
     if (request.interval > Duration{0}) {
       run.on_completion = [&world, &node, &context, resource = request.resource] {
         refresh_attribute(world, node, context, resource);

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/clients/data_recorder.h"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "core/cib/evidence.h"
+#include "core/cib/query.h"
+#include "core/cib/value_kind.h"
+#include "core/model/agent_details.h"
+#include "core/model/agent_report.h"
+#include "core/model/score.h"
+
+namespace mainstay::controller {
+namespace {
+
+using model::DataStanding;
+
+constexpr int kScoreOfLastPrimary = 100;
+
+bool has_instance(const cib::Document& cib, const std::string& node, const std::string& primitive) {
+  return !cib::active_resources(cib, node, primitive).empty();
+}
+
+bool has_primary(const cib::Document& cib, const std::string& node, const std::string& primitive) {
+  return std::ranges::any_of(cib::active_resources(cib, node, primitive), [](const auto& each) {
+    return each.may_be_promoted && !each.is_unprobed;
+  });
+}
+
+}  // namespace
+
+/// A partition that is not confirmed may still lose a fence race, and its changes with it.
+void DataRecorder::advance() {
+  const auto* const cluster = node_.place().in<InCluster>();
+  if (cluster == nullptr || !cluster->confirmed || !node_.supports(Feature::data_records)) {
+    setting_ = {};
+    return;
+  }
+  if (const auto setting = std::tie(node_.replica().configurations().digest(),
+                                    node_.nodes().seniority(), node_.view().ring_seq);
+      setting != setting_) {
+    setting_ = setting;
+    records_ = cib::data_records(node_.cib());
+    for (Watch& watch : watches_ | std::views::values) {
+      watch.is_sent = false;
+    }
+    has_fitness_changed_ = true;
+  }
+  if (std::exchange(has_fitness_changed_, false)) {
+    read_fitness();
+    reviewed_.reset();
+  }
+  const Progress progress{node_.replica().position(), node_.is_idle()};
+  const bool must_review = std::exchange(reviewed_, progress) != progress;
+  for (auto& [primitive, watch] : watches_) {
+    if (must_review) {
+      review(primitive, watch);
+    }
+    if (!watch.pending.empty() && !watch.is_sent && is_confirmed(primitive, watch)) {
+      watch.is_sent = true;
+      for (const auto& [node, standing] : watch.pending) {
+        node_.note(LogLevel::notice, "data_record_changed",
+                   "recording whether a node has the data of the primary",
+                   {{"resource", primitive},
+                    {"node", node},
+                    {"standing", std::string(name_of(standing))}});
+      }
+      node_.send_edit(cib::record_standings(node_.cib(), primitive, watch.pending));
+    }
+  }
+}
+
+/// Agents change their other details in every monitor, which must cost little.
+void DataRecorder::note(const NodeAttribute& update) {
+  if (!model::is_agent_report(update.name, model::AgentReport::Kind::details)) {
+    return;
+  }
+  const model::PrivateAttributes report{{update.node, {{update.name, update.value.value_or("")}}}};
+  for (const auto& [instance, details] : model::details_on(report, update.node)) {
+    const auto watch = watches_.find(instance);
+    const bool is_known = watch != watches_.end() && watch->second.fitness.contains(update.node);
+    const auto known =
+        is_known ? std::optional(watch->second.fitness.at(update.node)) : std::nullopt;
+    has_fitness_changed_ =
+        has_fitness_changed_ || (known != details.is_fit && !instance.contains(':'));
+  }
+}
+
+void DataRecorder::read_fitness() {
+  std::map<std::string, std::map<std::string, bool>> reported;
+  for (const std::string& primitive : records_ | std::views::keys) {
+    reported[primitive];
+  }
+  const model::PrivateAttributes& reports = node_.attributes().private_values();
+  for (const std::string& node : reports | std::views::keys) {
+    for (const auto& [instance, details] : model::details_on(reports, node)) {
+      if (details.is_fit && !instance.contains(':')) {
+        reported[instance][node] = *details.is_fit;
+      }
+    }
+  }
+  std::erase_if(watches_, [&](const auto& each) { return !reported.contains(each.first); });
+  for (auto& [primitive, fitness] : reported) {
+    watches_[primitive].fitness = std::move(fitness);
+  }
+}
+
+void DataRecorder::review(const std::string& primitive, Watch& watch) {
+  const auto found = records_.find(primitive);
+  const cib::DataRecord record = found == records_.end() ? cib::DataRecord() : found->second;
+  if (is_obsolete(primitive, record)) {
+    if (node_.is_dc() && !std::exchange(watch.is_sent, true)) {
+      node_.send_edit({cib::data_record_removal(primitive)});
+    }
+    watch.pending.clear();
+    return;
+  }
+  give_score(primitive, watch, record);
+  cib::DataRecord changes = changes_of(primitive, watch, record);
+  if (changes == watch.pending) {
+    return;
+  }
+  watch.pending = std::move(changes);
+  watch.since = local_.next_call();
+  watch.is_sent = false;
+  if (!watch.pending.empty() && local_.last_found_promoted(primitive)) {
+    node_.emit(local_.changed(primitive, node_.now().steady));
+  }
+}
+
+/// A remote node keeps no record, so the record of an earlier primary would become false.
+bool DataRecorder::is_obsolete(const std::string& primitive, const cib::DataRecord& record) const {
+  const auto has_remote_primary = [&](const std::string& node) {
+    return node_.remotes().is_remote(node) && has_primary(node_.cib(), node, primitive);
+  };
+  return !record.empty() && (!cib::has_resource(node_.cib(), primitive) ||
+                             std::ranges::any_of(record | std::views::keys, has_remote_primary));
+}
+
+/// Empty unless this node has the only primary. An agent with a record of its own decides itself.
+cib::DataRecord DataRecorder::changes_of(const std::string& primitive, const Watch& watch,
+                                         const cib::DataRecord& record) const {
+  const std::string& self = node_.self().name;
+  if (!has_primary(node_.cib(), self, primitive) ||
+      !agent_records_.view_of(primitive).value.empty()) {
+    return {};
+  }
+  cib::DataRecord wanted = record;
+  for (const std::string& node : watch.fitness | std::views::keys) {
+    wanted.try_emplace(node, DataStanding::outdated);
+  }
+  wanted.erase(self);
+  for (auto& [node, standing] : wanted) {
+    if (has_primary(node_.cib(), node, primitive)) {
+      return {};
+    }
+    standing = standing_of(node, primitive, watch, standing);
+  }
+  if (!wanted.empty()) {
+    wanted[self] = DataStanding::primary;
+  }
+  std::erase_if(wanted, [&](const auto& each) {
+    return record.contains(each.first) && record.at(each.first) == each.second;
+  });
+  return wanted;
+}
+
+/// No monitor checks a replica in maintenance mode. The restart of a daemon changes nothing, and an
+/// accepted loss lasts for the transition that promotes the replica.
+DataStanding DataRecorder::standing_of(const std::string& node, const std::string& primitive,
+                                       const Watch& watch, DataStanding recorded) const {
+  const auto is_node = [&](const auto& each) { return each.second.name == node; };
+  const bool is_in_maintenance = node_.is_in_maintenance(node) ||
+                                 (node_.settings().unmanaged_resources().contains(primitive) &&
+                                  !local_.last_found_promoted(primitive));
+  if (!is_in_maintenance && recorded != DataStanding::primary &&
+      std::ranges::any_of(node_.nodes().lost(), is_node)) {
+    return recorded;
+  }
+  const auto report = watch.fitness.find(node);
+  if (report != watch.fitness.end() && report->second && !is_in_maintenance &&
+      has_instance(node_.cib(), node, primitive)) {
+    return DataStanding::current;
+  }
+  return recorded == DataStanding::accepted && !node_.is_idle() ? recorded : DataStanding::outdated;
+}
+
+/// An agent that holds an election may wait for instances that are down, or choose an outdated one.
+void DataRecorder::give_score(const std::string& primitive, Watch& watch,
+                              const cib::DataRecord& record) {
+  const std::string& self = node_.self().name;
+  const auto own = record.find(self);
+  watch.has_given_score = watch.has_given_score && has_instance(node_.cib(), self, primitive);
+  if (own == record.end() || watch.has_given_score || !node_.is_idle() ||
+      (own->second != DataStanding::primary && own->second != DataStanding::accepted) ||
+      !has_instance(node_.cib(), self, primitive) || node_.is_in_maintenance(self)) {
+    return;
+  }
+  const std::string name = "master-" + primitive;
+  int score = kScoreOfLastPrimary;
+  for (const auto& [node, standing] : record) {
+    const std::string present = cib::value_in(node_.settings().attributes(node), name);
+    const bool may_be_chosen = node == self ? !present.empty()
+                                            : standing != DataStanding::outdated &&
+                                                  has_instance(node_.cib(), node, primitive);
+    if (may_be_chosen || has_primary(node_.cib(), node, primitive)) {
+      return;
+    }
+    score = std::max(score, model::add_scores(cib::parse_score(present).value_or(0), 1));
+  }
+  watch.has_given_score = true;
+  node_.send(NodeAttribute{self, name, std::to_string(score)});
+}
+
+/// Without a monitor, the history is the only evidence. It holds if no action is due.
+bool DataRecorder::is_confirmed(const std::string& primitive, const Watch& watch) const {
+  const std::optional<std::uint64_t> call = local_.last_found_promoted(primitive);
+  return call ? *call >= watch.since : node_.is_idle();
+}
+
+}  // namespace mainstay::controller
