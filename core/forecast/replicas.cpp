@@ -80,7 +80,7 @@ std::optional<BrokenReplica> as_broken(const model::ClusterState& state,
   }
   replica.cause = BrokenReplica::Cause::recorded;
   replica.summary = instance.managed ? "not yet known to have caught up with the primary"
-                                     : "not checked in maintenance mode";
+                                     : "not checked while it is unmanaged";
   return replica.is_barred() ? std::optional(replica) : std::nullopt;
 }
 
@@ -109,7 +109,8 @@ std::vector<InstanceDetails> details_of(const model::ClusterState& state,
   std::vector<InstanceDetails> all;
   for (int index = 0; index < std::ssize(state.resources); ++index) {
     const model::Resource& instance = state.resource(index);
-    if (instance.variant != model::Variant::primitive) {
+    // No monitor renews the details in maintenance mode.
+    if (instance.variant != model::Variant::primitive || instance.maintenance) {
       continue;
     }
     for (const int node : instance.running_on) {

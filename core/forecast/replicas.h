@@ -21,7 +21,7 @@ struct InstanceDetails {
   model::AgentDetails details;
 };
 
-/// Of the instances that are active on online nodes, in the order of the resources.
+/// Of the active instances on online nodes outside maintenance mode, in the order of the resources.
 std::vector<InstanceDetails> details_of(const model::ClusterState& state,
                                         const model::PrivateAttributes& reports);
 

@@ -161,6 +161,9 @@ void Instance::look_at_primary(Site& site, Condition& condition) {
         site.command("adopt", site.self);
     return;
   }
+  if (std::exchange(is_newly_promoted_, false)) {
+    running_.leader.note_promotion();
+  }
   running_.leader.look(site, *running_.session, condition);
   if (site.may_act()) {
     forget_crashes(site);
@@ -337,6 +340,7 @@ Condition Instance::promote(Site& site) {
     return condition;
   }
   promote_server(site, running_.session ? &*running_.session : nullptr);
+  is_newly_promoted_ = true;
   return {.phase = Phase::primary,
           .summary = "primary",
           .score = kRunningPrimaryScore,

@@ -56,6 +56,7 @@ class Instance {
   Running running_;
   Launcher launcher_;
   Clock::time_point head_start_end_ = {};  ///< see let_primary_go_first()
+  bool is_newly_promoted_ = false;
 };
 
 }  // namespace mainstay::postgresql

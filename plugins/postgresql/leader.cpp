@@ -17,6 +17,8 @@ namespace {
 
 /// How long commits wait for a replica that confirms nothing.
 constexpr Milliseconds kLongestStall = 5s;
+/// How long a member may need for the position that the primary had before.
+constexpr Milliseconds kLongestCatchUp = 1s;
 
 std::string listed(const Nodes& nodes) {
   return nodes.empty() ? "none" : join(Strings(nodes.begin(), nodes.end()), ", ");
@@ -35,8 +37,10 @@ std::string waiting_commits(const Site& site, const Primary& primary) {
       continue;
     }
     if (!site.view().is_managed) {
-      return formatted("commits wait for the replica on {}, because the resource is not managed",
-                       node);
+      return formatted(
+          "commits wait for the replica on {}, because the resource is not managed. To continue "
+          "without it, run {}",
+          node, site.command("release", site.self));
     }
     return peer.state == agent::NodeState::offline
                ? formatted(
@@ -98,6 +102,37 @@ std::optional<Replica> Leader::judge(const Site& site, Session& session, const s
   return Replica{.flushed = sender.flushed,
                  .is_close = peer.is(Phase::streaming) && sender.is_streaming &&
                              sender.flushed + site.parameters.max_lag >= flushed_};
+}
+
+/// A member has every acknowledged commit only if it reaches the present position, because an
+/// administrator may have changed the list while the agent did not act.
+void Leader::drop_stale_members(Site& site, Session& session) {
+  observe(site, session);
+  const Position goal = flushed_;
+  Database database = *site.database();
+  const auto is_stale = [&](const std::string& node) {
+    const auto sender = senders_.find(name_for(node));
+    return node != site.self && (sender == senders_.end() || sender->second.flushed < goal);
+  };
+  const auto are_current = [&] { return std::ranges::none_of(database.set.members, is_stale); };
+  if (!are_current() && !agent::wait_until(site.limit(kLongestCatchUp), [&] {
+        observe(site, session);
+        return are_current();
+      })) {
+    std::erase_if(database.set.members, is_stale);
+    std::erase_if(database.set.candidates, is_stale);
+    site.record(database, site.limit(kQueryPatience));
+  }
+}
+
+Nodes Leader::release_commits(Site& site, Session& session) {
+  drop_stale_members(site, session);
+  const WaitList list = commits_wait_for(site.database()->set, site.parameters.mode);
+  if (list.is_blocked) {
+    throw Failure("commits must wait, because the mode is strict and no replica is streaming");
+  }
+  configure(site, session, list);
+  return list.replicas;
 }
 
 Primary Leader::state(const Site& site, Session& session) {
@@ -194,6 +229,11 @@ bool Leader::advance(Site& site, Session& session, const Primary& primary) {
 
 void Leader::look(Site& site, Session& session, Condition& condition) {
   constexpr int kMostSteps = 8;
+  const bool was_away =
+      !last_look_ || Clock::now() - *last_look_ > site.context.interval() + kLongestCatchUp;
+  if (site.may_act() && was_away) {
+    drop_stale_members(site, session);
+  }
   Primary primary = state(site, session);
   try {
     for (int steps = 0; steps < kMostSteps && site.may_act() && advance(site, session, primary);
@@ -202,6 +242,9 @@ void Leader::look(Site& site, Session& session, Condition& condition) {
     }
   } catch (const Failure& failure) {
     condition.notice = failure.what();
+  }
+  if (site.may_act()) {
+    last_look_ = Clock::now();
   }
   const SynchronousSet& set = site.database()->set;
   Nodes replicas = set.members;

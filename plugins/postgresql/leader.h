@@ -15,6 +15,11 @@ class Leader {
  public:
   /// For the primary that the record names. It only observes unless Site::may_act().
   void look(Site& site, Session& session, Condition& condition);
+  /// The promotion has just recorded the members, which must still connect.
+  void note_promotion() { last_look_ = Clock::now(); }
+  /// Removes the members that do not keep up, also from an unmanaged resource. Returns those that
+  /// commits still wait for.
+  Nodes release_commits(Site& site, Session& session);
 
  private:
   struct Sender {
@@ -26,6 +31,7 @@ class Leader {
 
   void observe(const Site& site, Session& session);
   std::optional<Replica> judge(const Site& site, Session& session, const std::string& node);
+  void drop_stale_members(Site& site, Session& session);
   Primary state(const Site& site, Session& session);
   void configure(const Site& site, Session& session, const WaitList& list);
   bool confirm(const Site& site, Session& session, std::uint64_t version);
@@ -37,7 +43,8 @@ class Leader {
   Timeline timeline_ = 0;
   std::map<std::string, Sender> senders_;  ///< by application_name
 
-  std::map<std::string, Steadiness> stalls_;  ///< by node
+  std::optional<Clock::time_point> last_look_;  ///< in which the agent could act
+  std::map<std::string, Steadiness> stalls_;    ///< by node
   /// These are about `list_`.
   struct Proof {
     std::optional<Session> checkpoint;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/words.h"
 #include "plugins/postgresql/instance.h"
 #include "plugins/postgresql/origin.h"
 #include "plugins/postgresql/repair.h"
@@ -104,6 +105,11 @@ constexpr std::array kActions{
                       "Makes the data of this node the database. Commits that only other nodes "
                       "have are lost. Their data is moved aside, and replaced with a copy.",
                   .destructive = true},
+    agent::Action{.name = "release",
+                  .timeout_ms = 60'000,
+                  .description =
+                      "Lets the primary's commits continue without the replicas that are "
+                      "down, while the resource is unmanaged or in maintenance mode."},
     agent::Action{.name = "reinit",
                   .timeout_ms = 60'000,
                   .description = "Replaces the data of this node with a copy of the primary. The "
@@ -179,6 +185,18 @@ class Hints {
   agent::ProcessWatch exits_;
   std::shared_ptr<Target> target_;
 };
+
+std::string release(Site& site) {
+  site.refresh();
+  if (!site.database() || site.database()->set.primary != site.self || !site.view().is_durable) {
+    throw Failure("this node is not the recorded primary, or the record is not durable");
+  }
+  Session session = site.server.connect(site.limit(kQueryPatience));
+  const Nodes replicas = Leader().release_commits(site, session);
+  return replicas.empty()
+             ? "commits wait for no replica"
+             : "commits wait only for " + join(Strings(std::from_range, replicas), ", ");
+}
 
 /// Returns false if the monitor must end instead.
 bool pause_until_next_look(const ActionContext& context, const agent::detail::Deadline& deadline) {
@@ -256,6 +274,9 @@ class PostgresqlAgent final : public agent::ResourceAgent {
     return with_site(context, [&context](Site& site) {
       if (context.action() == "adopt") {
         return ActionResult{agent::OcfExitCode::success, adopt(site)};
+      }
+      if (context.action() == "release") {
+        return ActionResult{agent::OcfExitCode::success, release(site)};
       }
       if (context.action() == "reinit") {
         return ActionResult{agent::OcfExitCode::success,

@@ -60,14 +60,9 @@ void DataRecorder::advance() {
     }
     if (!watch.pending.empty() && !watch.is_sent && is_confirmed(primitive, watch)) {
       watch.is_sent = true;
-      for (const auto& [node, standing] : watch.pending) {
-        node_.note(LogLevel::notice, "data_record_changed",
-                   "recording whether a node has the data of the primary",
-                   {{"resource", primitive},
-                    {"node", node},
-                    {"standing", std::string(name_of(standing))}});
-      }
-      node_.send_edit(cib::record_standings(node_.cib(), primitive, watch.pending));
+      node_.note(LogLevel::notice, "data_record_changed",
+                 "recording which nodes have the data of the primary", {{"resource", primitive}});
+      node_.send_edit(watch.pending);
     }
   }
 }
@@ -110,7 +105,7 @@ void DataRecorder::read_fitness() {
 void DataRecorder::review(const std::string& primitive, Watch& watch) {
   const auto found = records_.find(primitive);
   const cib::DataRecord record = found == records_.end() ? cib::DataRecord() : found->second;
-  if (is_obsolete(primitive, record)) {
+  if (is_obsolete(primitive, watch, record)) {
     if (node_.is_dc() && !std::exchange(watch.is_sent, true)) {
       node_.send_edit({cib::data_record_removal(primitive)});
     }
@@ -118,11 +113,11 @@ void DataRecorder::review(const std::string& primitive, Watch& watch) {
     return;
   }
   give_score(primitive, watch, record);
-  cib::DataRecord changes = changes_of(primitive, watch, record);
-  if (changes == watch.pending) {
+  cib::Change change = change_of(primitive, watch, record);
+  if (change == watch.pending) {
     return;
   }
-  watch.pending = std::move(changes);
+  watch.pending = std::move(change);
   watch.since = local_.next_call();
   watch.is_sent = false;
   if (!watch.pending.empty() && local_.last_found_promoted(primitive)) {
@@ -130,22 +125,42 @@ void DataRecorder::review(const std::string& primitive, Watch& watch) {
   }
 }
 
-/// A remote node keeps no record, so the record of an earlier primary would become false.
-bool DataRecorder::is_obsolete(const std::string& primitive, const cib::DataRecord& record) const {
+/// A remote node keeps no record, so the record of an earlier primary would become false. An agent
+/// that has changed its own record has either checked the replicas, or was told to accept a loss.
+bool DataRecorder::is_obsolete(const std::string& primitive, Watch& watch,
+                               const cib::DataRecord& record) const {
+  if (record.empty()) {
+    watch.agent_record.clear();
+    return false;
+  }
+  const model::RecordView own = agent_records_.view_of(primitive);
+  if (watch.agent_record.empty()) {
+    watch.agent_record = own.value;
+  }
   const auto has_remote_primary = [&](const std::string& node) {
     return node_.remotes().is_remote(node) && has_primary(node_.cib(), node, primitive);
   };
-  return !record.empty() && (!cib::has_resource(node_.cib(), primitive) ||
-                             std::ranges::any_of(record | std::views::keys, has_remote_primary));
+  const auto is_managed = [&](const std::string& node) {
+    return node_.settings().is_managed(node, primitive);
+  };
+  const auto nodes = record | std::views::keys;
+  return !cib::has_resource(node_.cib(), primitive) ||
+         std::ranges::any_of(nodes, has_remote_primary) ||
+         (own.value != watch.agent_record && own.is_durable &&
+          std::ranges::all_of(nodes, is_managed));
 }
 
-/// Empty unless this node has the only primary. An agent with a record of its own decides itself.
-cib::DataRecord DataRecorder::changes_of(const std::string& primitive, const Watch& watch,
-                                         const cib::DataRecord& record) const {
+/// Empty unless this node has the only primary.
+cib::Change DataRecorder::change_of(const std::string& primitive, const Watch& watch,
+                                    const cib::DataRecord& record) const {
   const std::string& self = node_.self().name;
-  if (!has_primary(node_.cib(), self, primitive) ||
-      !agent_records_.view_of(primitive).value.empty()) {
+  if (!has_primary(node_.cib(), self, primitive)) {
     return {};
+  }
+  const model::RecordView own = agent_records_.view_of(primitive);
+  if (!own.value.empty() && own.is_managed) {
+    return record.empty() || !own.is_durable ? cib::Change{}
+                                             : cib::Change{cib::data_record_removal(primitive)};
   }
   cib::DataRecord wanted = record;
   for (const std::string& node : watch.fitness | std::views::keys) {
@@ -156,7 +171,8 @@ cib::DataRecord DataRecorder::changes_of(const std::string& primitive, const Wat
     if (has_primary(node_.cib(), node, primitive)) {
       return {};
     }
-    standing = standing_of(node, primitive, watch, standing);
+    standing =
+        own.value.empty() ? standing_of(node, primitive, watch, standing) : DataStanding::outdated;
   }
   if (!wanted.empty()) {
     wanted[self] = DataStanding::primary;
@@ -164,7 +180,7 @@ cib::DataRecord DataRecorder::changes_of(const std::string& primitive, const Wat
   std::erase_if(wanted, [&](const auto& each) {
     return record.contains(each.first) && record.at(each.first) == each.second;
   });
-  return wanted;
+  return cib::record_standings(node_.cib(), primitive, wanted);
 }
 
 /// No monitor checks a replica in maintenance mode. The restart of a daemon changes nothing, and an

@@ -3,6 +3,9 @@
 //
 // A replica also becomes unfit when its primary fails, and must then stay promotable. So a change
 // is recorded only after a later run of the primary's monitor has found it working.
+//
+// An agent with a record of its own chooses its primary itself, but cannot update that record while
+// it is unmanaged. Its data record lasts only from then until the primary is monitored again.
 #pragma once
 
 #include <cstdint>
@@ -31,10 +34,11 @@ class DataRecorder {
  private:
   struct Watch {
     std::map<std::string, bool> fitness = {};  ///< by node, as its agent reports it
-    cib::DataRecord pending = {};              ///< the standings that must change
-    std::uint64_t since = 0;                   ///< the first call ID that can confirm them
+    cib::Change pending = {};
+    std::uint64_t since = 0;  ///< the first call ID that can confirm that change
     bool is_sent = false;
-    bool has_given_score = false;  ///< since the instance started here
+    std::string agent_record = {};  ///< its value when the data record began
+    bool has_given_score = false;   ///< since the instance started here
   };
   /// The configuration's digest, the members and the ring.
   using Setting = std::tuple<std::string, std::vector<std::uint32_t>, std::uint64_t>;
@@ -43,9 +47,9 @@ class DataRecorder {
 
   void read_fitness();
   void review(const std::string& primitive, Watch& watch);
-  bool is_obsolete(const std::string& primitive, const cib::DataRecord& record) const;
-  cib::DataRecord changes_of(const std::string& primitive, const Watch& watch,
-                             const cib::DataRecord& record) const;
+  bool is_obsolete(const std::string& primitive, Watch& watch, const cib::DataRecord& record) const;
+  cib::Change change_of(const std::string& primitive, const Watch& watch,
+                        const cib::DataRecord& record) const;
   model::DataStanding standing_of(const std::string& node, const std::string& primitive,
                                   const Watch& watch, model::DataStanding recorded) const;
   void give_score(const std::string& primitive, Watch& watch, const cib::DataRecord& record);

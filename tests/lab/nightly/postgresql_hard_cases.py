@@ -153,6 +153,39 @@ def test_unmanaged_resource_changes_nothing(start_postgresql):
     assert cluster.wait_until_healthy() == "node1"
 
 
+@pytest.mark.parametrize("way", ["property set maintenance-mode={}", "resource meta db-clone maintenance={}"])
+def test_replica_is_not_trusted_after_maintenance(start_postgresql, way):
+    cluster = start_postgresql()
+    cluster.run("node1", f"mainstay {way.format('true')} && {AWAIT_IDLE}")
+    cluster.stop_by_hand("node2")
+    assert "fit for promotion" not in cluster.mainstay("status")
+    cluster.as_postgres("node1", """psql -c "ALTER SYSTEM SET synchronous_standby_names = ''" -c 'SELECT pg_reload_conf()'""")
+    cluster.sql("node1", "INSERT INTO written VALUES (1)")
+    cluster.lab.hosts["node1"].power_off()
+    cluster.mainstay(way.format("false"), "node2")
+    cluster.wait_for_notice("does not promote the outdated replica on node2", "node2")
+    cluster.wait_for_state("node2", "standby", asked="node2")
+    assert "Promoted:" not in cluster.run("node2", f"{AWAIT_IDLE} && mainstay status").out
+    cluster.lab.bmcs.boot("node1")
+    cluster.mainstay("cluster start", "node1")
+    assert cluster.wait_until_healthy() == "node1"
+    assert cluster.sql("node2", ROWS) == "1"
+
+
+def test_commits_are_released_in_maintenance(start_postgresql):
+    cluster = start_postgresql()
+    cluster.run("node1", f"mainstay property set maintenance-mode=true && {AWAIT_IDLE}")
+    cluster.stop_by_hand("node2")
+    insert_in_background(cluster, "node1", 1)
+    assert "commits wait for no replica" in cluster.mainstay("resource action db release --node node1")
+    cluster.wait_for_sql("node1", WAITING, "0")
+    assert cluster.members() == {"node1"}
+    cluster.mainstay("property set maintenance-mode=false")
+    assert cluster.wait_until_healthy() == "node1"
+    cluster.mainstay("resource move db-clone node2 --promoted")
+    assert cluster.sql("node2", ROWS) == "1"
+
+
 def back_up_and_write(cluster):
     cluster.sql("node1", "INSERT INTO written VALUES (1)")
     cluster.as_postgres("node1", "pg_basebackup -D ~/backup --checkpoint=fast")
