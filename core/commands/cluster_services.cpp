@@ -142,8 +142,11 @@ int disable_at_boot(const Invocation& invocation) {
 }
 
 bool confirm_destruction(const Invocation& invocation, const Strings& nodes) {
-  return confirm(invocation, "this stops the cluster on " + quoted_list(nodes) +
-                                 " and permanently removes its configuration there");
+  Invocation asked = invocation;
+  // pcs does not prompt, and the Ansible role relies on that.
+  asked.force = asked.force || (invocation.is_pcs && ::isatty(STDIN_FILENO) == 0);
+  return confirm(asked, "this stops the cluster on " + quoted_list(nodes) +
+                            " and permanently removes its configuration there");
 }
 
 /// No procedure can be continued afterwards.

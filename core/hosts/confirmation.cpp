@@ -31,8 +31,11 @@ bool prompt_to_continue() {
 }  // namespace
 
 bool confirm(const Invocation& invocation, const std::string& consequence) {
+  if (!invocation.force && !invocation.has("yes")) {
+    return require_confirmation(invocation, consequence);
+  }
   print_warning(consequence);
-  return !can_prompt() || invocation.force || invocation.has("yes") || prompt_to_continue();
+  return true;
 }
 
 bool require_confirmation(const Invocation& invocation, const std::string& consequence) {

@@ -9,11 +9,11 @@
 
 namespace mainstay::cli {
 
-/// Prints `consequence` as a warning. On a terminal it then prompts, unless --force or --yes was
-/// given; scripts always proceed. Returns whether to proceed; a refusal has been printed.
+/// Prints `consequence` as a warning, and prompts unless --force or --yes was given. A missing
+/// terminal is a refusal. Returns whether to proceed; a refusal has been printed.
 bool confirm(const Invocation& invocation, const std::string& consequence);
 
-/// The same for commands that no script may run by accident: without a terminal, --yes is required.
+/// The same for a command whose --force has another meaning.
 bool require_confirmation(const Invocation& invocation, const std::string& consequence);
 
 /// A warning, if the local corosync reports that the nodes that remain after `nodes` have stopped

@@ -171,6 +171,8 @@ TEST_F(SafeChanges, AskOnATerminalBeforeTheClusterIsDestroyed) {
   EXPECT_THAT(on_terminal("y", ""), HasSubstr("Destroying"));
   EXPECT_THAT(on_terminal("n", " --yes"), AllOf(Not(HasSubstr("[y/N]")), HasSubstr("Destroying")));
   EXPECT_THAT(shell(destroy + " </dev/null").text,
+              AllOf(HasSubstr("Use --yes in scripts"), Not(HasSubstr("Destroying"))));
+  EXPECT_THAT(shell(destroy + " --yes </dev/null").text,
               AllOf(HasSubstr("Warning: this stops the cluster"), HasSubstr("Destroying")));
 }
 

@@ -109,7 +109,7 @@ def test_setup_and_restore(lab, admin, cause):
     admin.type(OBSERVER, f"mainstay config backup /root/site && ssh {RUNNER} 'cat >/root/site.tar.bz2' </root/site.tar.bz2")
 
     def set_up(step):
-        admin.type(OBSERVER, "mainstay cluster destroy --all")
+        admin.type(OBSERVER, "mainstay cluster destroy --all --yes")
         is_last = interrupter.run("cluster setup fresh node1 node2 --start --wait=120", step)
         await_members(admin, *NODES)
         admin.type(OBSERVER, "mainstay cluster setup fresh node1 node2", code=1, expect="already in a cluster")

@@ -172,7 +172,7 @@ def test_keys_and_removal(lab, cluster):
 
     cluster.chapter("Backup, destroy and restore")
     digest = cluster.type("node1", f"mainstay config backup saved && md5sum {SECRET}").out
-    cluster.cli("cluster destroy --all")
+    cluster.cli("cluster destroy --all --yes")
     for host in lab.hosts:
         cluster.type(host, f"! test -e {SECRET} && ! test -e {KEY}")
     cluster.cli("config restore saved.tar.bz2")

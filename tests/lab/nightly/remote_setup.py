@@ -130,7 +130,7 @@ def test_only_own_keys_are_deleted(cluster):
 
     cluster.chapter("The administrator's secret stays, and its copy does not")
     cluster.type("node1", f"echo mine >{SECRET} && mainstay cluster authkey remote --force")
-    cluster.cli("cluster destroy --all", reject="Error")
+    cluster.cli("cluster destroy --all --yes", reject="Error")
     cluster.type("node2", f"! test -e {SECRET}")
     cluster.type("node1", f"{purge} && cat {SECRET}", expect="^mine$")
 
