@@ -14,6 +14,11 @@ constexpr std::string_view kLineageComment = "<!-- lineage: ";
 
 }  // namespace
 
+void add_branch(Lineage& lineage, std::uint64_t id) {
+  lineage.push_back({id, 0});
+  lineage.erase(lineage.begin(), lineage.begin() + (lineage.size() > kMaxBranches ? 1 : 0));
+}
+
 bool is_ancestor(const Lineage& earlier, const Lineage& later) {
   if (earlier.empty() || later.empty()) {
     return !later.empty();

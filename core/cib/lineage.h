@@ -21,6 +21,9 @@ struct Branch {
 using Lineage = std::vector<Branch>;
 inline constexpr std::size_t kMaxBranches = 256;
 
+/// Drops the oldest branch if there are too many.
+void add_branch(Lineage& lineage, std::uint64_t id);
+
 /// Whether the `later` configuration was made from the `earlier` one by at least one change. An
 /// empty lineage precedes all others. False if more than kMaxBranches branches lie between them.
 bool is_ancestor(const Lineage& earlier, const Lineage& later);

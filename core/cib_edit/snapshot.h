@@ -17,6 +17,7 @@ struct Snapshot {
   std::string host = {};                           ///< the node that was queried
   LocalTime now = {};
   bool is_partial = false;  ///< ACLs hide a part of the CIB from this user
+  std::string stamp = {};   ///< of a file when it was read
 };
 
 /// The time of the snapshot. A file may record it, so that the failures and rules of that time are

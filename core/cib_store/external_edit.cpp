@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/cib/stored_level.h"
 #include "core/cib_store/cib_store.h"
 #include "core/cib_store/files.h"
@@ -79,7 +80,15 @@ Status adopt(Files& files, const std::string& directory, cib::Document edit,
       !kept) {
     return kept;
   }
-  return replace_newest(files, directory, {std::move(edit), last->accepted, {}, {}, last->level});
+  // As a descendant, it also wins against the same configuration on a node that stopped later.
+  cib::Lineage lineage = last->lineage;
+  if (!lineage.empty()) {
+    cib::add_branch(lineage,
+                    parse_number<std::uint64_t>(edit.digest().substr(0, 16), 16).value_or(0));
+  }
+  Loaded adopted{std::move(edit), last->accepted, {}, {}, last->level};
+  adopted.lineage = std::move(lineage);
+  return replace_newest(files, directory, adopted);
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 
 #include "core/base/number.h"
 #include "core/base/secrets.h"
+#include "core/client/cib_access.h"
 #include "core/client/invocation.h"
 #include "core/crm_tools/tool.h"
 #include "core/ipc/audited_command.h"
@@ -68,7 +69,10 @@ int main(int argc, char** argv) {
       ::unsetenv(mainstay::ipc::kReportVariable);  // NOLINT(concurrency-mt-unsafe)
       return run_with_report(argc, copies.data(), descriptor);
     }
-    return mainstay::cli::run_command_line(argc, copies.data());
+    const int code = mainstay::cli::run_command_line(argc, copies.data());
+    return code == mainstay::cli::kDone && mainstay::cli::has_undurable_change()
+               ? mainstay::cli::kNotDurable
+               : code;
   } catch (const std::exception& error) {
     std::fprintf(stderr, "Error: %s\n", error.what());
     return mainstay::cli::kFailed;

@@ -123,6 +123,11 @@ Status vetted(const cib::Document& before, const cib::Document& after, bool is_f
 
 }  // namespace
 
+bool& has_undurable_change() {
+  static bool has_one = false;
+  return has_one;
+}
+
 /// An edit made from what this host knew before it joined could undo or miss what others did.
 Result<Snapshot> CibAccess::load(const ipc::QueryStatus& query) const {
   Result<Snapshot> snapshot = load_now(query);
@@ -170,13 +175,14 @@ Status CibAccess::check_acls(
 
 Result<Snapshot> CibAccess::load_whole(ipc::QueryStatus query) const {
   if (is_file()) {
+    std::string stamp = stamp_of_file(file_);
     auto read = may_begin_file && is_blank_file(file_) ? cib::Document() : read_cib_file(file_);
     if (!read) {
       return read.error();
     }
     const LocalTime now = local_now();
     read->set_time(now);
-    return Snapshot{std::move(*read), std::nullopt, host_name(), now};
+    return Snapshot{std::move(*read), std::nullopt, host_name(), now, false, std::move(stamp)};
   }
   query.accepts_last_known = accepts_last_known && may_read_last_known(query);
   auto reply = ask(query);
@@ -237,6 +243,9 @@ Status CibAccess::send_request(const ipc::Request& request) const {
   // "0.7.1; this partition has no quorum: ...": the new version, and what it is worth.
   if (const auto caveat = reply->detail.find("; "); caveat != std::string::npos) {
     print_warning(reply->detail.substr(caveat + 2));
+    // Without quorum, check_quorum() has decided that the change may be made.
+    const auto now = ask(ipc::QueryStatus{ipc::QueryStatus::Scope::membership});
+    has_undurable_change() |= !now || !now->status || now->status->view.quorate;
   }
   return Done{};
 }
@@ -257,12 +266,13 @@ Status CibAccess::retry_if_overtaken(const Snapshot& read,
   for (int number = 1; number <= kMaxChangeAttempts; ++number) {
     const Snapshot& used = reread ? *reread : read;
     Status done = attempt(used);
-    if (done || is_file() || !may_be_overtaken(done.error())) {
+    if (done || !may_be_overtaken(done.error()) ||
+        (is_file() && used.stamp == stamp_of_file(file_))) {
       return done;
     }
     pause_before_retry(number);
     auto current = load();
-    if (!current || !is_overtaken(used.cib, current->cib)) {
+    if (!current || !(is_file() || is_overtaken(used.cib, current->cib))) {
       return current ? done : current.error();
     }
     reread = std::move(*current);
@@ -310,7 +320,8 @@ Status CibAccess::send_edits(const Snapshot& read, const cib::Change& edits,
   cib::Document& changed = whole->cib;
   const Status applied =
       with_same_author(changed, [&] { return changed.apply(edits, origin(), wall_now()); });
-  return applied ? write(edited_text(file_, read.cib, changed)) : applied;
+  const auto write_edited = [&] { return write(edited_text(file_, read.cib, changed)); };
+  return applied ? write_unless_changed(file_, read.stamp, write_edited) : applied;
 }
 
 Result<CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& build,

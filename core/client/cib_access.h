@@ -112,4 +112,8 @@ void warn_if_partial(const Snapshot& at);
 std::string user_name();
 std::string host_name();
 
+/// Whether a partition with quorum has applied a change of this process, but has not stored it on
+/// enough disks. The command continues, because its later steps may have to undo the earlier ones.
+bool& has_undurable_change();
+
 }  // namespace mainstay::cli

@@ -2,7 +2,10 @@
 #include "core/client/cib_file.h"
 
 #include <bzlib.h>
+#include <fcntl.h>
 #include <iconv.h>
+#include <sys/file.h>
+#include <sys/stat.h>
 
 #include <algorithm>
 #include <array>
@@ -16,6 +19,7 @@
 #include "core/base/format.h"
 #include "core/base/memory.h"
 #include "core/base/read_file.h"
+#include "core/base/unique_fd.h"
 
 namespace mainstay::cli {
 namespace {
@@ -106,6 +110,24 @@ bool is_blank_file(const std::string& path) {
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(path, error);
   return !path.empty() && (error ? error == std::errc::no_such_file_or_directory : size == 0);
+}
+
+std::string stamp_of_file(const std::string& path) {
+  struct stat file {};
+  return ::stat(path.c_str(), &file) != 0 || !S_ISREG(file.st_mode) || file.st_size == 0
+             ? ""
+             : formatted("{} {} {}.{}", file.st_ino, file.st_size, file.st_mtim.tv_sec,
+                         file.st_mtim.tv_nsec);
+}
+
+/// A writer that replaces the file leaves the lock on the old one, but also changes the stamp.
+Status write_unless_changed(const std::string& path, const std::string& stamp,
+                            const std::function<Status()>& write) {
+  const UniqueFd lock(::open(path.c_str(), O_RDONLY | O_CREAT | O_NONBLOCK | O_CLOEXEC, 0600));
+  ::flock(lock.get(), LOCK_EX);  // The write reports a file that cannot be opened.
+  return stamp_of_file(path) == stamp
+             ? write()
+             : fail(Errc::conflict, "another command has changed " + path + ". Run this one again");
 }
 
 Status overwrite_file(const std::string& path, const std::string& text) {

@@ -3,6 +3,7 @@
 // given as pe-input-*.bz2.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "core/cib/document.h"
@@ -20,6 +21,13 @@ Result<cib::Document> read_cib_file(const std::string& path);
 
 /// Into the file as it is, for who holds it open: a failed write leaves a part.
 Status overwrite_file(const std::string& path, const std::string& text);
+
+/// Differs after each change of the file. Empty for a blank file.
+std::string stamp_of_file(const std::string& path);
+/// Calls `write` while no other command writes the file. Errors: conflict if the file no longer has
+/// that stamp.
+Status write_unless_changed(const std::string& path, const std::string& stamp,
+                            const std::function<Status()>& write);
 
 /// Whether the file does not exist, or is a regular file without content.
 bool is_blank_file(const std::string& path);

@@ -12,6 +12,7 @@ namespace mainstay::cli {
 inline constexpr int kDone = 0;
 inline constexpr int kFailed = 1;
 inline constexpr int kBadUsage = 2;
+inline constexpr int kNotDurable = 6;
 inline constexpr int kConfigInvalid = 78;  ///< crm_verify's
 
 /// The command's result, on stdout.

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "core/cib/settings.h"
 #include "core/cib_edit/instance_limits.h"
 #include "core/cib_edit/overrides.h"
 #include "core/forecast/assumptions.h"
@@ -25,7 +26,39 @@ Status check_as_if_applied(const Snapshot& at, const CibChange& change) {
   return effective ? cib_edit::check_instance_limits(at.cib, after) : effective.error();
 }
 
+bool may_lose_changes(const Invocation& invocation, const Snapshot& at) {
+  return !invocation.force && at.cluster && at.cluster->synced && at.cluster->has_had_quorum &&
+         !at.cluster->view.quorate;
+}
+
+Status require_ignored_quorum(const cib::Document& after) {
+  if (cib::Settings(after).cluster().ignores_quorum()) {
+    return Done{};
+  }
+  return fail(Errc::unavailable,
+              "this partition has no quorum, so the change could be lost. Nothing was changed. Run "
+              "the command on a node with quorum, or use --force");
+}
+
+/// A cleanup or a ticket changes only the status.
+Status check_quorum_for(const Invocation& invocation, const Snapshot& at, const CibChange& change) {
+  if (!may_lose_changes(invocation, at)) {
+    return Done{};
+  }
+  cib::Document after = at.cib;
+  return after.apply(change.edits, {}, WallTime{}) &&
+                 after.version().epoch != at.cib.version().epoch
+             ? require_ignored_quorum(after)
+             : Done{};
+}
+
 }  // namespace
+
+Status check_quorum(const Invocation& invocation, const cib::Document& after) {
+  const CibAccess access = invocation.cib();
+  const auto at = access.is_file() ? Error{} : access.load({ipc::QueryStatus::Scope::membership});
+  return at && may_lose_changes(invocation, *at) ? require_ignored_quorum(after) : Done{};
+}
 
 void add_conditions(Grammar grammar, Invocation& invocation) {
   const auto keep = [&invocation](const char* key) {
@@ -59,7 +92,11 @@ AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
   const auto checked = [&](const Snapshot& at) -> Result<CibChange> {
     auto change = build(at);
     end = change ? look_before(invocation, at, *change) : std::nullopt;
-    return end ? fail(Errc::conflict, "the change was not applied") : std::move(change);
+    if (end) {
+      return fail(Errc::conflict, "the change was not applied");
+    }
+    const Status kept = change ? check_quorum_for(invocation, at, *change) : Done{};
+    return kept ? std::move(change) : kept.error();
   };
   auto applied = invocation.cib().change(read, checked, invocation.value_of(kOnce));
   if (!applied) {

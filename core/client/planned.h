@@ -69,4 +69,8 @@ void record_once(const Invocation& invocation);
 /// Once they are met; the key of --once stays.
 Invocation without_conditions(Invocation invocation);
 
+/// Errors: the partition has no quorum, so that a change to the configuration `after` may be lost.
+/// Exempt are --force, a cluster that is still being set up, and no-quorum-policy=ignore.
+Status check_quorum(const Invocation& invocation, const cib::Document& after);
+
 }  // namespace mainstay::cli

@@ -8,6 +8,7 @@
 #include "core/base/write_file.h"
 #include "core/cib_store/cib_store.h"
 #include "core/client/invocation.h"
+#include "core/client/planned.h"
 #include "core/client/temporary_directory.h"
 #include "core/commands/commands.h"
 #include "core/commands/groups.h"
@@ -100,7 +101,8 @@ int restore_checkpoint(const Invocation& invocation) {
     return print_error(now.error());
   }
   past->set_version(now->cib.version());
-  const Status replaced = invocation.cib().overwrite(*past);
+  const Status kept = check_quorum(invocation, *past);
+  const Status replaced = kept ? invocation.cib().overwrite(*past) : kept;
   return replaced ? await_outcome(invocation) : print_error(replaced.error());
 }
 

@@ -25,6 +25,7 @@
 #include "core/client/cib_file.h"
 #include "core/client/invocation.h"
 #include "core/client/node_hazards.h"
+#include "core/client/planned.h"
 #include "core/client/temporary_directory.h"
 #include "core/commands/groups.h"
 #include "core/hosts/cluster_hosts.h"
@@ -102,9 +103,40 @@ Status push_difference(const CibAccess& access, cib::Document changed, const std
   return patch.empty() ? Done{} : access.patch(patch);
 }
 
-Status push_section(const CibAccess& access, const cib::Document& saved, const std::string& scope) {
-  const std::string xml = cib_edit::xml_text(cib_edit::section(saved, scope.c_str()));
-  const auto pushed = access.change([&](const Snapshot& at) {
+/// A file as it was read for a push.
+struct SavedFile {
+  std::string name;
+  std::string_view text;
+  cib::Document cib;
+};
+
+/// A file without a lineage has only its version. With a scope, one that no cluster has written
+/// replaces the configuration on purpose. A higher admin_epoch does so too.
+Status check_is_current(const SavedFile& file, const cib::Document& present, bool has_scope) {
+  const cib::Version version = file.cib.version();
+  const bool has_version = static_cast<bool>(file.cib.root().attribute("cib-last-written"));
+  const bool is_stale =
+      cib_edit::has_lineage(file.text) && version.admin_epoch <= present.version().admin_epoch
+          ? cib_edit::lacks_changes(file.text, file.cib, present)
+          : (has_version || !has_scope) && is_older(version, present.version());
+  if (!is_stale) {
+    return Done{};
+  }
+  return fail(Errc::conflict,
+              formatted("cannot push {}: the cluster's CIB has changed since the file was saved. "
+                        "Repeat your change on a fresh copy, or use --force to overwrite the newer "
+                        "configuration",
+                        file.name));
+}
+
+Status push_section(const Invocation& invocation, const SavedFile& file, const std::string& scope) {
+  const std::string xml = cib_edit::xml_text(cib_edit::section(file.cib, scope.c_str()));
+  const auto pushed = invocation.cib().change([&](const Snapshot& at) -> Result<CibChange> {
+    if (const Status current =
+            invocation.force || !at.cluster ? Done{} : check_is_current(file, at.cib, true);
+        !current) {
+      return current.error();
+    }
     const bool is_there = cib_edit::section(at.cib, scope.c_str());
     CibChange change;
     change.edits = {{.kind = is_there ? cib::Edit::Kind::replace : cib::Edit::Kind::create,
@@ -115,44 +147,31 @@ Status push_section(const CibAccess& access, const cib::Document& saved, const s
   return pushed ? Status(Done{}) : pushed.error();
 }
 
-Status push_whole(const Invocation& invocation, cib::Document saved, const std::string& file,
-                  std::string_view text, bool any_version) {
-  Strings warnings;
-  if (!invocation.cib().is_file()) {
-    const auto present = invocation.cib().load();
-    if (!present) {
-      return present.error();
-    }
-    const std::vector<model::Member>& hosts = present->cluster->view.members;
-    if (const Strings clashes = cib::clashing_names(saved, hosts); !clashes.empty()) {
-      return fail(Errc::conflict, join(clashes, "; "));
-    }
-    warnings = cib::other_names(saved, hosts);
-    if (!any_version && is_older(saved.version(), present->cib.version())) {
-      return fail(
-          Errc::conflict,
-          formatted("cannot push {}: the cluster's CIB has changed since the file was saved "
-                    "(file version {}, cluster version {}). Repeat your change on a fresh copy, or "
-                    "overwrite the newer configuration with: mainstay cluster cib-push {} --config",
-                    file, saved.version().text(), present->cib.version().text(), file));
-    }
-    const cib::Version version = present->cib.version();
-    if (!any_version && saved.version().admin_epoch == version.admin_epoch &&
-        cib_edit::has_lineage(text)) {
-      if (cib_edit::lacks_changes(text, saved, present->cib)) {
-        return fail(
-            Errc::conflict,
-            formatted("cannot push {}: the cluster's CIB has changed since the file was saved. "
-                      "Repeat your change on a fresh copy, or overwrite the newer configuration "
-                      "with: mainstay cluster cib-push {} --config",
-                      file, file));
-      }
-      saved.set_version(
-          version);  // The daemon then rejects the push if another change comes first.
-    }
+Status push_whole(const Invocation& invocation, SavedFile file, bool has_scope) {
+  const CibAccess access = invocation.cib();
+  if (access.is_file()) {
+    return access.replace(file.cib.text());
   }
-  Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
-                                : invocation.cib().replace(saved.text());
+  const auto present = access.load();
+  if (!present) {
+    return present.error();
+  }
+  const std::vector<model::Member>& hosts = present->cluster->view.members;
+  if (const Strings clashes = cib::clashing_names(file.cib, hosts); !clashes.empty()) {
+    return fail(Errc::conflict, join(clashes, "; "));
+  }
+  const Strings warnings = cib::other_names(file.cib, hosts);
+  if (Status current = invocation.force ? Done{} : check_is_current(file, present->cib, has_scope);
+      !current) {
+    return current;
+  }
+  // The daemon then rejects the push if another change comes first.
+  if (file.cib.version().admin_epoch <= present->cib.version().admin_epoch &&
+      (has_scope || cib_edit::has_lineage(file.text))) {
+    file.cib.set_version(present->cib.version());
+  }
+  Status replaced =
+      invocation.force ? access.overwrite(std::move(file.cib)) : access.replace(file.cib.text());
   for (const std::string& sentence : replaced ? warnings : Strings{}) {
     print_warning(sentence);
   }
@@ -165,6 +184,9 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
   if (!saved) {
     return print_error(saved.error());
   }
+  if (const Status kept = check_quorum(invocation, *saved); !kept) {
+    return print_error(kept.error());
+  }
   if (!cib::remote_definitions(*saved).empty()) {
     provide_cluster_secret(invocation);
   }
@@ -172,9 +194,10 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
   const Status pushed =
       !request.original.empty()
           ? push_difference(invocation.cib(), std::move(*saved), request.original, request.scope)
-      : is_whole ? push_whole(invocation, std::move(*saved), request.files[0], *text,
-                              invocation.force || !request.scope.empty())
-                 : push_section(invocation.cib(), *saved, request.scope);
+      : is_whole
+          ? push_whole(invocation, {request.files[0], *text, std::move(*saved)},
+                       !request.scope.empty())
+          : push_section(invocation, {request.files[0], *text, std::move(*saved)}, request.scope);
   if (!pushed) {
     return print_error(pushed.error());
   }
@@ -216,7 +239,10 @@ int save(const Invocation& invocation) {
     print(text);
     return kDone;
   }
-  const Status written = write_file(request->files[0], text);
+  if (!request->scope.empty()) {  // It has no version of its own.
+    text += cib_edit::lineage_comment("", snapshot->cib, snapshot->cib);
+  }
+  const Status written = write_file(request->files[0], text, 0600);  // It has the passwords.
   return written ? kDone : print_error(written.error());
 }
 

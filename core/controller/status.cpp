@@ -40,6 +40,7 @@ ClusterInfo Controller::State::info() const {
   info.connected = is_connected(node_);
   info.synced = node_.is<InCluster>();
   info.level = node_.replica().level();
+  info.has_had_quorum = node_.replica().configurations().accepted().ring > 0;
   info.may_restart = authority_.may_restart();
   info.view = node_.view();
   info.view.quorate = node_.view().quorate && authority_.silent_hosts().empty();

@@ -70,6 +70,7 @@ static void fields(Codec& codec, ClusterStatus& status) {
   codec("configured", status.view.configured);
   codec("device_votes", status.view.quorum.device_votes);
   codec("quorum_shrinks", status.view.quorum.shrinks);
+  codec.optional("had_quorum", status.has_had_quorum);
   codec.optional("too_old", status.too_old);
   codec.optional("two_node", status.view.quorum.two_node);
   codec.optional("tie_breaker", status.view.quorum.tie_breaker);

@@ -26,6 +26,7 @@ struct ClusterStatus {
   /// corosync has stopped delivering messages, so everything here may be out of date.
   bool stale = false;
   bool is_device_silent = false;  ///< A quorum device is configured, but gives this node no vote.
+  bool has_had_quorum = false;    ///< with this configuration or an earlier one
   std::vector<std::string> too_old = {};  ///< nodes whose daemon runs, but cannot join
 };
 

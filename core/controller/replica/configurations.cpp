@@ -25,9 +25,7 @@ void Configurations::extend_lineage(std::string author) {
   if (!author.empty() && author == last_author_) {
     ++lineage_.back().length;
   } else {
-    lineage_.push_back({fingerprint(digest(), lineage_.back().id), 0});
-    lineage_.erase(lineage_.begin(),
-                   lineage_.begin() + (lineage_.size() > cib::kMaxBranches ? 1 : 0));
+    cib::add_branch(lineage_, fingerprint(digest(), lineage_.back().id));
     last_author_ = std::move(author);
   }
 }

@@ -40,6 +40,30 @@ class SafeChanges : public test::Operator {
   }
 };
 
+TEST_F(SafeChanges, KeepEveryConcurrentWriteToAFile) {
+  concurrently("mainstay -f new.xml resource create N$k ocf:heartbeat:Dummy");
+  concurrently("CIB_file=new.xml crm_attribute -n a$k -v 1");
+  EXPECT_EQ(shell("grep -cE '<primitive |name=.a[0-9]' new.xml; stat -c %a new.xml").text,
+            std::to_string(2 * kWriters) + "\n600\n");
+}
+
+TEST_F(SafeChanges, RefuseAStaleFileWithEveryScope) {
+  type("resource create Old ocf:heartbeat:Dummy --disabled");
+  shell(
+      "mainstay cluster cib whole.xml; mainstay cib >edited.xml; mainstay cluster cib --config "
+      "config.xml; mainstay cluster cib part.xml scope=resources; for n in 1 2 3; do mainstay -f "
+      "edited.xml node attribute node1 n=$n; done");
+  EXPECT_EQ(shell("stat -c %a whole.xml").text, "600\n");
+  type("resource create Later ocf:heartbeat:Dummy --disabled");
+  for (const char* push : {"whole.xml --config", "edited.xml --config", "config.xml --config",
+                           "whole.xml scope=resources", "part.xml scope=resources"}) {
+    refuse("cluster cib-push " + path(push), 1, "has changed since the file was saved");
+  }
+  EXPECT_EQ(count("<primitive "), 2);
+  type("cluster cib-push --force " + path("part.xml scope=resources"));
+  EXPECT_EQ(count("<primitive "), 1);
+}
+
 TEST_F(SafeChanges, KeepEveryConcurrentWrite) {
   concurrently("mainstay resource create N$k ocf:heartbeat:Dummy --disabled --group G");
   EXPECT_EQ(count("<primitive "), kWriters);

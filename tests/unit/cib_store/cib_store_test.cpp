@@ -290,6 +290,15 @@ TEST_F(ExternalEdit, IsNewerThanTheStoredOneWhichBecomesACheckpoint) {
   }
 }
 
+TEST_F(ExternalEdit, DescendsFromTheStoredOne) {
+  const cib::Lineage stored{{7, 2}};
+  ASSERT_TRUE(write_generation(system_files(), directory_,
+                               cib::with_lineage(cib::Document().configuration_text(), stored),
+                               10));
+  overwrite("cib.xml", edited(8));
+  EXPECT_TRUE(cib::is_ancestor(stored, start(Outcome::adopted).lineage));
+}
+
 TEST_F(ExternalEdit, NeverReplacesTheLastChangeWithAnOlderOrInvalidFile) {
   store_accepted();
   for (const std::string& text :
