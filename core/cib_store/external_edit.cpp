@@ -86,9 +86,9 @@ Status adopt(Files& files, const std::string& directory, cib::Document edit,
     cib::add_branch(lineage,
                     parse_number<std::uint64_t>(edit.digest().substr(0, 16), 16).value_or(0));
   }
-  Loaded adopted{std::move(edit), last->accepted, {}, {}, last->level};
-  adopted.lineage = std::move(lineage);
-  return replace_newest(files, directory, adopted);
+
+  return replace_newest(files, directory,
+                        {std::move(edit), last->accepted, {}, std::move(lineage), last->level});
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ bool runs_whole(const cib::Document& cib, const model::ClusterState& state, cons
   return !primitives.empty() && std::ranges::all_of(primitives, runs);
 }
 
-/// It is no failure if the configuration forbids the cluster to act.
+/// Whether the configuration forbids the cluster to act.
 bool is_held(const cib::Document& cib, const model::ClusterState& state, const std::string& id) {
   const auto is_unmanaged = [&state](const pugi::xml_node& primitive) {
     return std::ranges::any_of(state.resources, [&](const model::Resource& each) {
@@ -101,8 +101,8 @@ Result<Strings> outcomes(const cib::Document& cib, LocalTime now,
     if (is_met(each, nodes, is_whole)) {
       met.push_back(sentence);
     } else if (is_held(cib, *state, each.resource)) {
-      met.push_back(sentence +
-                    ": it is unmanaged, in maintenance mode or stopped by stop-all-resources");
+      missed.push_back(sentence +
+                       ": it is unmanaged, in maintenance mode or stopped by stop-all-resources");
     } else {
       missed.push_back(
           formatted("{}{}. For details, see 'mainstay status' and 'mainstay explain {}'", sentence,

@@ -58,11 +58,12 @@ TEST_F(Shop, AMemberMovesWithItsGroup) {
   EXPECT_EQ(move->from, "node1");
 }
 
-TEST_F(Shop, WhatWasToldToStayIsNoFailureOfWaiting) {
+TEST_F(Shop, WaitingFailsIfTheClusterMayNotAct) {
   const cib_edit::Expectation stopped{.resource = "Web", .kind = Kind::stopped};
   EXPECT_THAT(outcome(stopped), Not(HasSubstr("met: ")));
   change("property set maintenance-mode=true");
-  EXPECT_THAT(outcome(stopped), HasSubstr("met: resource 'Web' is running on node 'node1': it"));
+  EXPECT_THAT(outcome(stopped),
+              testing::StartsWith("resource 'Web' is running on node 'node1': it"));
   change("property unset maintenance-mode");
   change("resource unmanage Web");
   EXPECT_THAT(outcome(stopped), HasSubstr("it is unmanaged, in maintenance mode or stopped"));
