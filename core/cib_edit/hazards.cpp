@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
 #include <map>
 #include <string_view>
 #include <vector>
@@ -107,26 +106,32 @@ std::string managed_object(const Definition& resource) {
   return {};
 }
 
-/// The probe of each finds the other's service, so the cluster stops it where it must not run.
-void find_shared_objects(Strings& found, const std::vector<Definition>& resources) {
-  std::map<std::string, Strings> managers;
-  std::set<std::string> unreported;  // shared_addresses() has those of enabled resources.
+struct SharedObject {
+  Strings managers;
+  bool is_enabled_address = true;  ///< shared_addresses() reports such an object.
+};
+
+std::map<std::string, SharedObject> shared_objects(const std::vector<Definition>& resources) {
+  std::map<std::string, SharedObject> objects;
   for (const Definition& resource : resources) {
-    if (const std::string object = managed_object(resource); !object.empty()) {
-      managers[object].push_back(id_of(resource.element));
-      if (address_parameter(resource.agent) == nullptr || resource.is_disabled()) {
-        unreported.insert(object);
-      }
+    if (const std::string name = managed_object(resource); !name.empty()) {
+      SharedObject& object = objects[name];
+      object.managers.push_back(id_of(resource.element));
+      object.is_enabled_address = object.is_enabled_address &&
+                                  address_parameter(resource.agent) != nullptr &&
+                                  !resource.is_disabled();
     }
   }
-  for (const auto& [object, ids] : managers) {
-    if (ids.size() > 1 && unreported.contains(object)) {
-      found.push_back(formatted(
-          "resources {} manage the same {}. The cluster stops the service of one for the other, "
-          "even if that is disabled. Keep only one of them",
-          quoted_list(ids), object));
-    }
-  }
+  std::erase_if(objects, [](const auto& each) { return each.second.managers.size() < 2; });
+  return objects;
+}
+
+/// The probe of each finds the other's service, so the cluster stops it where it must not run.
+std::string shared_object_text(const std::string& name, const SharedObject& object) {
+  return formatted(
+      "resources {} manage the same {}. The cluster stops the service of one for the other, "
+      "even if that is disabled. Keep only one of them",
+      quoted_list(object.managers), name);
 }
 
 /// The node cannot stay in the cluster without these.
@@ -241,26 +246,67 @@ void find_fence_addresses(Strings& found, const std::vector<Definition>& resourc
   }
 }
 
-}  // namespace
+struct Findings {
+  std::map<std::string, SharedObject> shared;
+  Strings dangers = {};
+  Strings others = {};
+};
 
-Strings hazards(const cib::Document& cib) {
+Findings findings_in(const cib::Document& cib) {
   const cib::Settings settings(cib);
   const std::vector<Definition> resources = definitions_of(settings);
-  Strings found;
-  find_shared_objects(found, resources);
+  Findings found{shared_objects(resources)};
   for (const Definition& resource : resources) {
-    find_resource_hazards(found, resource);
+    find_resource_hazards(found.dangers, resource);
   }
-  find_fence_addresses(found, resources);
-  find_short_timeouts(found, cib, resources);
-  check_quorum_policy(found, cib, resources);
-  std::ranges::move(promotion_hazards(cib), std::back_inserter(found));
+  find_fence_addresses(found.dangers, resources);
+  find_short_timeouts(found.dangers, cib, resources);
+  check_quorum_policy(found.dangers, cib, resources);
+  found.others = promotion_hazards(cib);
   for (const std::string& count : excessive_counts(cib)) {
-    found.push_back(formatted(
+    found.others.push_back(formatted(
         "a count is too high, so commands refuse to set or push it: {}. Use a smaller value",
         count));
   }
   return found;
+}
+
+Strings without_known(Strings found, const Strings& known) {
+  const std::set<std::string> old(known.begin(), known.end());
+  std::erase_if(found, [&old](const std::string& each) { return old.contains(each); });
+  return found;
+}
+
+}  // namespace
+
+Strings hazards(const cib::Document& cib) {
+  const Findings found = findings_in(cib);
+  Strings all;
+  for (const auto& [name, object] : found.shared) {
+    if (!object.is_enabled_address) {
+      all.push_back(shared_object_text(name, object));
+    }
+  }
+  all.append_range(found.dangers);
+  all.append_range(found.others);
+  return all;
+}
+
+/// The removal of one of three managers is no new danger.
+NewHazards new_hazards(const cib::Document& before, const cib::Document& after) {
+  const Findings found = findings_in(after);
+  if (found.shared.empty() && found.dangers.empty() && found.others.empty()) {
+    return {};
+  }
+  Findings old = findings_in(before);
+  NewHazards added{without_known(found.dangers, old.dangers),
+                   without_known(found.others, old.others)};
+  for (const auto& [name, object] : found.shared) {
+    if (object.managers.size() > old.shared[name].managers.size()) {
+      added.dangers.push_back(shared_object_text(name, object));
+    }
+  }
+  return added;
 }
 
 std::set<NodeDependency> virtual_addresses(const cib::Document& cib) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Valid settings that are likely to cause an outage or a loss of data. They are reported, but never
-// refused, because earlier releases and Pacemaker accept them.
+// Valid settings that are likely to cause an outage or a loss of data. A configuration with them
+// loads, because earlier releases and Pacemaker accept them.
 #pragma once
 
 #include <compare>
@@ -15,6 +15,13 @@ namespace mainstay::cib_edit {
 /// A sentence with a remedy for each hazard that the configuration alone shows. Every change calls
 /// this, so it reads only the XML: it follows templates, but evaluates no rules.
 Strings hazards(const cib::Document& cib);
+
+/// The hazards that a change introduces.
+struct NewHazards {
+  Strings dangers;  ///< These allow a second copy, a loss of data or a needless fencing.
+  Strings others;
+};
+NewHazards new_hazards(const cib::Document& before, const cib::Document& after);
 
 /// A value that only a node can judge.
 struct NodeDependency {

@@ -111,13 +111,15 @@ std::string edited_text(const std::string& file, const cib::Document& before,
 
 /// Every change of a configuration passes through here.
 Status vetted(const cib::Document& before, const cib::Document& after, bool is_file,
-              const std::function<Status()>& make_change) {
+              bool refuses_dangers, const std::function<Status()>& make_change) {
   if (Status within_limits = cib_edit::check_instance_limits(before, after); !within_limits) {
     return within_limits;
   }
-  const Strings hazards = new_hazards(before, after, is_file);
-  Status changed = make_change();
-  std::ranges::for_each(changed ? hazards : Strings(), print_warning);
+  cib_edit::NewHazards hazards = new_hazards(before, after, is_file);
+  Status changed = refuses_dangers ? refuse_dangers(hazards) : Done{};
+  changed = changed ? make_change() : changed;
+  hazards.dangers.append_range(hazards.others);
+  std::ranges::for_each(changed ? hazards.dangers : Strings(), print_warning);
   return changed;
 }
 
@@ -297,9 +299,9 @@ Status CibAccess::apply(const Snapshot& read, CibChange& change, const std::stri
     }
     change.warnings.append_range(*warnings);
   }
-  return edits.empty()
-             ? record_done(once)
-             : vetted(read.cib, after, is_file(), [&] { return send_edits(read, edits, once); });
+  return edits.empty() ? record_done(once)
+                       : vetted(read.cib, after, is_file(), refuses_dangers,
+                                [&] { return send_edits(read, edits, once); });
 }
 
 Status CibAccess::send_edits(const Snapshot& read, const cib::Change& edits,
@@ -362,7 +364,8 @@ Status CibAccess::replace(const std::string& xml) const {
     return allowed;
   }
   // The file may be new or damaged.
-  return vetted(read ? read->cib : cib::Document(), *replacement, true, [&] { return write(xml); });
+  return vetted(read ? read->cib : cib::Document(), *replacement, true, false,
+                [&] { return write(xml); });
 }
 
 Status CibAccess::check_replacement_acls(const std::string& xml) const {
@@ -377,7 +380,7 @@ Status CibAccess::replace_with(const Snapshot& read, const cib::Document& replac
   if (Status allowed = check_replacement_acls(xml); !allowed) {
     return allowed;
   }
-  return vetted(read.cib, replacement, false, [&] {
+  return vetted(read.cib, replacement, false, false, [&] {
     return send_request(ipc::ReplaceCib{xml, origin()});
   });
 }

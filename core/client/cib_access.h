@@ -35,6 +35,9 @@ class CibAccess {
   /// If set, a file that is missing or empty is read as an empty CIB.
   bool may_begin_file = false;
 
+  /// If set, an edit must not introduce a dangerous setting. A whole configuration still may.
+  bool refuses_dangers = false;
+
   /// If set, the ACLs of this user also restrict reads and changes (acting_user.h).
   std::string on_behalf_of;
 

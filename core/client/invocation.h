@@ -27,6 +27,7 @@ struct Invocation : CommandArgs {
   CibAccess cib() const {
     CibAccess access(socket, cib_file);
     access.may_begin_file = may_begin_cib_file;
+    access.refuses_dangers = !force;
     return access;
   }
   AgentDescriptions& agents() const {

@@ -11,7 +11,6 @@
 #include <array>
 #include <cerrno>
 #include <filesystem>
-#include <iterator>
 #include <map>
 #include <set>
 
@@ -121,9 +120,7 @@ std::string why_agent_cannot_run(const std::filesystem::path& agent) {
   return S_ISDIR(file.st_mode) ? agent.string() + " is a directory" : "";
 }
 
-}  // namespace
-
-Strings node_hazards(const cib::Document& cib, const cib::Document& known) {
+Strings addresses_of_nodes(const cib::Document& cib, const cib::Document& known) {
   Strings found;
   const std::set<NodeDependency> addresses = new_values(cib, known, cib_edit::virtual_addresses);
   const auto nodes = addresses.empty() ? std::map<std::string, std::string>() : nodes_by_address();
@@ -136,6 +133,11 @@ Strings node_hazards(const cib::Document& cib, const cib::Document& known) {
           address.owner, address.value, node->second));
     }
   }
+  return found;
+}
+
+Strings unusable_alert_agents(const cib::Document& cib, const cib::Document& known) {
+  Strings found;
   for (const NodeDependency& alert : new_values(cib, known, cib_edit::alert_agents)) {
     if (const std::string reason = why_agent_cannot_run(alert.value); !reason.empty()) {
       found.push_back(
@@ -147,17 +149,38 @@ Strings node_hazards(const cib::Document& cib, const cib::Document& known) {
   return found;
 }
 
-Strings new_hazards(const cib::Document& before, const cib::Document& after, bool is_file) {
-  Strings found = cib_edit::hazards(after);
-  const Strings old = found.empty() ? Strings() : cib_edit::hazards(before);
-  const std::set<std::string> known(old.begin(), old.end());
-  std::erase_if(found, [&](const std::string& hazard) { return known.contains(hazard); });
-  if (!is_file) {
-    const Strings of_node = node_hazards(after, before);
-    std::ranges::copy(of_node.empty() ? adopted_addresses(before, after) : of_node,
-                      std::back_inserter(found));
-  }
+}  // namespace
+
+Strings node_hazards(const cib::Document& cib, const cib::Document& known) {
+  Strings found = addresses_of_nodes(cib, known);
+  found.append_range(unusable_alert_agents(cib, known));
   return found;
+}
+
+/// A known address has a new entry when its resource is disabled, which removes the address.
+cib_edit::NewHazards new_hazards(const cib::Document& before, const cib::Document& after,
+                                 bool is_file) {
+  cib_edit::NewHazards found = cib_edit::new_hazards(before, after);
+  if (is_file) {
+    return found;
+  }
+  const Strings of_nodes = addresses_of_nodes(after, before);
+  const Strings known = of_nodes.empty() ? Strings() : addresses_of_nodes(before, {});
+  for (const std::string& each : of_nodes) {
+    (std::ranges::contains(known, each) ? found.others : found.dangers).push_back(each);
+  }
+  found.others.append_range(of_nodes.empty() ? adopted_addresses(before, after) : Strings());
+  found.others.append_range(unusable_alert_agents(after, before));
+  return found;
+}
+
+Status refuse_dangers(const cib_edit::NewHazards& hazards) {
+  if (hazards.dangers.empty()) {
+    return Done{};
+  }
+  return fail(Errc::invalid_input,
+              formatted("{}. Nothing was changed. Use --force to accept the risk",
+                        join(hazards.dangers, "\nError: ")));
 }
 
 }  // namespace mainstay::cli

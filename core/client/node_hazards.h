@@ -4,6 +4,7 @@
 
 #include "core/base/words.h"
 #include "core/cib/document.h"
+#include "core/cib_edit/hazards.h"
 
 namespace mainstay::cli {
 
@@ -14,6 +15,10 @@ Strings node_hazards(const cib::Document& cib, const cib::Document& known = {});
 
 /// The hazards of both kinds that a change would introduce. Call it before the change, while no new
 /// resource has started. `is_file`: this node may not be one of the cluster's, so it is ignored.
-Strings new_hazards(const cib::Document& before, const cib::Document& after, bool is_file);
+cib_edit::NewHazards new_hazards(const cib::Document& before, const cib::Document& after,
+                                 bool is_file);
+
+/// Errors: there is a danger among them.
+Status refuse_dangers(const cib_edit::NewHazards& hazards);
 
 }  // namespace mainstay::cli

@@ -86,7 +86,7 @@ Result<cib::Document> parse_saved(Result<std::string> text, const std::string& f
 }
 
 /// Keeps the changes that others have made since `original` was saved.
-Status push_difference(const CibAccess& access, cib::Document changed, const std::string& original,
+Status push_difference(CibAccess access, cib::Document changed, const std::string& original,
                        const std::string& scope) {
   const auto before = parse_saved(read_cib_text(original), original, scope);
   if (!before) {
@@ -100,6 +100,7 @@ Status push_difference(const CibAccess& access, cib::Document changed, const std
   if (patch.empty()) {
     print_notice("The new CIB is the same as the original CIB, nothing to push.");
   }
+  access.refuses_dangers = false;
   return patch.empty() ? Done{} : access.patch(patch);
 }
 
@@ -131,7 +132,9 @@ Status check_is_current(const SavedFile& file, const cib::Document& present, boo
 
 Status push_section(const Invocation& invocation, const SavedFile& file, const std::string& scope) {
   const std::string xml = cib_edit::xml_text(cib_edit::section(file.cib, scope.c_str()));
-  const auto pushed = invocation.cib().change([&](const Snapshot& at) -> Result<CibChange> {
+  CibAccess access = invocation.cib();
+  access.refuses_dangers = false;
+  const auto pushed = access.change([&](const Snapshot& at) -> Result<CibChange> {
     if (const Status current =
             invocation.force || !at.cluster ? Done{} : check_is_current(file, at.cib, true);
         !current) {

@@ -3,14 +3,18 @@
 
 #include <unistd.h>
 
+#include <algorithm>
+
 #include "core/base/format.h"
 #include "core/client/invocation.h"
 #include "core/client/remote_session.h"
 #include "core/commands/groups.h"
+#include "core/forecast/places.h"
 #include "core/hosts/confirmation.h"
 #include "core/ipc/record_client.h"
 #include "core/procedures/agent_command.h"
 #include "core/procedures/delegation.h"
+#include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli {
 namespace {
@@ -33,6 +37,34 @@ int print_outcome(const Result<HostOutcome>& outcome) {
   return outcome->exit_status;
 }
 
+/// Errors: another node has the instance, or the role, that the action would create here.
+Status check_no_second_copy(const Snapshot& at, const std::string& id, std::string_view action) {
+  const bool promotes = action == "promote";
+  const auto state = promotes || action == "start"
+                         ? scheduler::read_cluster_state(at.cib.root(), at.now)
+                         : Error{};
+  if (!state) {
+    return Done{};
+  }
+  const auto resource = std::ranges::find(state->resources, id, &model::Resource::base);
+  if (resource == state->resources.end()) {
+    return Done{};
+  }
+  const model::Resource& top =
+      state->resource(state->top_of(static_cast<int>(resource - state->resources.begin())));
+  Strings others = forecast::active_nodes(at.cib, *state, id, promotes);
+  std::erase(others, cib_edit::local_node(at));
+  const int allowed = promotes ? top.promoted_max : top.clone_max;
+  if (others.empty() || std::ssize(others) < allowed) {
+    return Done{};
+  }
+  return fail(
+      Errc::conflict,
+      formatted("cannot {} resource '{}' here, because it {}. A second copy can corrupt data. "
+                "Stop it there first, or use --force",
+                action, id, forecast::whereabouts_text(others, promotes)));
+}
+
 /// "debug-start" and its like.
 template <const char* const& kAction>
 int debug(const Invocation& invocation) {
@@ -41,9 +73,14 @@ int debug(const Invocation& invocation) {
         formatted("'resource debug-{}' requires exactly one resource ID", kAction));
   }
   const auto at = running_cib(invocation);
-  return print_outcome(
-      at ? run_agent_command(invocation, *at, {.resource = invocation.args[0], .action = kAction})
-         : at.error());
+  if (!at) {
+    return print_error(at.error());
+  }
+  const std::string& id = invocation.args[0];
+  const Status safe = invocation.force ? Done{} : check_no_second_copy(*at, id, kAction);
+  return print_outcome(safe
+                           ? run_agent_command(invocation, *at, {.resource = id, .action = kAction})
+                           : safe.error());
 }
 
 int custom_action(const Invocation& invocation) {
@@ -139,15 +176,16 @@ constexpr auto kActionOptions = std::to_array<OptionSpec>({
 });
 
 constexpr auto kDebugCommands = command_table({
-    with_heading("Debugging",
-                 {.names = "debug-start",
-                  .text = "Run the start action of a resource on this node, bypassing the cluster\n"
-                          "Constraints are ignored. Starting a resource that is active on another "
-                          "node can corrupt data.",
-                  .args = "ID",
-                  .example = "mainstay resource debug-start Web",
-                  .run = debug<kDebugStart>,
-                  .options = kDebugOptions}),
+    with_heading(
+        "Debugging",
+        {.names = "debug-start",
+         .text =
+             "Run the start action of a resource on this node, bypassing the cluster\n"
+             "Constraints are ignored. A resource that is active on another node requires --force.",
+         .args = "ID",
+         .example = "mainstay resource debug-start Web",
+         .run = debug<kDebugStart>,
+         .options = kDebugOptions}),
     {.names = "debug-stop",
      .text = "Run the stop action of a resource on this node, bypassing the cluster\n"
              "Constraints are ignored. If the resource is managed, the cluster can treat the "
@@ -165,7 +203,7 @@ constexpr auto kDebugCommands = command_table({
      .options = kDebugOptions},
     {.names = "debug-promote",
      .text = "Run the promote action of a resource on this node, bypassing the cluster\n"
-             "Constraints are ignored. Promoting a second instance can corrupt data.",
+             "Constraints are ignored. A second promoted instance requires --force.",
      .args = "ID",
      .example = "mainstay resource debug-promote db",
      .run = debug<kDebugPromote>,

@@ -64,6 +64,17 @@ TEST_F(SafeChanges, RefuseAStaleFileWithEveryScope) {
   EXPECT_EQ(count("<primitive "), 1);
 }
 
+TEST_F(SafeChanges, AddADangerousSettingOnlyIfForced) {
+  type("resource create A ocf:heartbeat:Dummy --disabled");
+  const std::string hasty = "resource op add A stop timeout=500ms interval=0";
+  type("resource op remove A stop");
+  refuse(hasty, 1, "Use --force to accept the risk");
+  EXPECT_EQ(count("500ms"), 0);
+  EXPECT_THAT(type(hasty + " --force"), HasSubstr("Warning: operation"));
+  type("resource meta A priority=1");
+  EXPECT_EQ(shell("crm_attribute -t op_defaults -n timeout -v 400ms").code, 0);
+}
+
 TEST_F(SafeChanges, KeepEveryConcurrentWrite) {
   concurrently("mainstay resource create N$k ocf:heartbeat:Dummy --disabled --group G");
   EXPECT_EQ(count("<primitive "), kWriters);

@@ -24,7 +24,9 @@ def test_setup_without_a_cluster_name(lab, admin):
 
 def test_address_of_a_node(lab, admin):
     set_up(lab, admin)
-    admin.type("node1", "mainstay resource create VIP ocf:heartbeat:IPaddr2 ip=192.168.56.2 cidr_netmask=24 --wait", expect=OWN_ADDRESS)
+    create = "mainstay resource create VIP ocf:heartbeat:IPaddr2 ip=192.168.56.2 cidr_netmask=24 --wait"
+    admin.type("node1", create, code=1, expect=OWN_ADDRESS)
+    admin.type("node1", f"{create} --force", expect=OWN_ADDRESS)
     admin.type("node1", "mainstay verify", expect=OWN_ADDRESS)
     admin.type("node1", "mainstay check", expect=OWN_ADDRESS)
     admin.type("node1", "mainstay resource delete VIP", expect=OWN_ADDRESS)
@@ -33,6 +35,14 @@ def test_address_of_a_node(lab, admin):
     admin.type("node1", "ip address add 192.168.56.77/24 dev eth1 && mainstay resource create Own IPaddr2 ip=192.168.56.77",
                expect="which node1 already has")
     admin.type("node1", "mainstay resource create Free IPaddr2 ip=192.168.56.10", reject="Warning")
+
+
+def test_second_copy_by_a_command(lab, admin):
+    set_up(lab, admin)
+    admin.type("node1", "mainstay resource create VIP IPaddr2 ip=192.168.56.10 --wait", expect="node1")
+    admin.type("node1", "mainstay resource create Twin IPaddr2 ip=192.168.56.10", code=1, expect="manage the same address")
+    admin.type("node2", "mainstay resource debug-start VIP", code=1, expect="running on node 'node1'")
+    admin.type("node2", "ip -brief address", reject="192.168.56.10")
 
 
 def test_alert_agent_that_cannot_run(lab, admin):

@@ -24,6 +24,19 @@ test::Element mount_resource(const std::string& id, const std::string& directory
   return test::primitive(id, "ocf:heartbeat:Filesystem").params({{"directory", directory}});
 }
 
+TEST(Hazards, OnlyAnotherManagerOfAnAddressIsANewDanger) {
+  const auto with = [](int count) {
+    test::Elements resources;
+    for (int number = 0; number < count; ++number) {
+      resources.push_back(address_resource("R" + std::to_string(number), "192.0.2.1"));
+    }
+    return test::Cib{.resources = resources}.document();
+  };
+  EXPECT_THAT(new_hazards(with(1), with(2)).dangers, ElementsAre(HasSubstr("the same address")));
+  EXPECT_THAT(new_hazards(with(2), with(3)).dangers, ElementsAre(HasSubstr("the same address")));
+  EXPECT_THAT(new_hazards(with(3), with(2)).dangers, IsEmpty());
+}
+
 TEST(Hazards, TwoResourcesManageOneObject) {
   const test::NvPairs disabled = {{"target-role", "Stopped"}};
   const test::Element web = test::primitive("A", "systemd:apache2");
