@@ -199,6 +199,9 @@ int setup(const Invocation& invocation) {
   if (!put) {
     return print_error(put.error());
   }
+  if (const std::string risk = corosync_conf::missing_encryption(*sections); !risk.empty()) {
+    print_warning(risk + ". Use the transport knet with its default cipher");
+  }
   if (!invocation.has("no-cluster-uuid")) {
     sections->section("totem").set("cluster_uuid", new_cluster_uuid().value_or(""));
   }

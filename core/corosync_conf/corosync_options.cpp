@@ -51,6 +51,17 @@ bool encrypts_without_hash(const ConfSection& totem) {
 
 }  // namespace
 
+std::string missing_encryption(const ConfSection& conf) {
+  const ConfSection& totem = conf.at("totem");
+  const std::string transport = totem.value_of("transport");
+  const std::string cipher = totem.value_of("crypto_cipher");
+  const bool has_cipher = cipher.empty() ? totem.value_of("secauth") == "on" : cipher != "none";
+  return has_cipher && (transport.empty() || transport == "knet")
+             ? ""
+             : "corosync's traffic is not encrypted, so the network shows the passwords in the "
+               "configuration. The default build of corosync 3.2 does not start with this setting";
+}
+
 Status check_option(const std::string& name, const std::string& value, const std::string& what,
                     std::span<const std::string_view> known) {
   if (!std::ranges::contains(known, name)) {

@@ -43,4 +43,7 @@ Result<Options> known_options(const Strings& args, const std::string& what,
 Status check_option(const std::string& name, const std::string& value, const std::string& what,
                     std::span<const std::string_view> known);
 
+/// A sentence without a remedy if the messages between the nodes are not encrypted; else empty.
+std::string missing_encryption(const ConfSection& conf);
+
 }  // namespace mainstay::corosync_conf

@@ -18,6 +18,7 @@
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/conf_profile.h"
 #include "core/corosync_conf/corosync_conf_line.h"
+#include "core/corosync_conf/corosync_options.h"
 #include "core/operations/cluster_checks.h"
 #include "core/operations/host_checks.h"
 #include "core/procedures/host_inspection.h"
@@ -52,12 +53,14 @@ struct CheckScope {
   bool acts_alone = false;    ///< see check_start_at_boot()
   std::string unprobed = {};  ///< why the ports are not probed
   bool has_unsuitable_pings = false;
+  std::string missing_encryption = {};
 };
 
 void add_configured_links(CheckScope& scope, corosync_conf::ConfSection conf) {
   scope.acts_alone = conf.section("quorum").value_of("two_node") == "1" &&
                      conf.section("quorum").value_of("wait_for_all") == "0";
   scope.has_unsuitable_pings = !corosync_conf::links_with_unsuitable_pings(conf).empty();
+  scope.missing_encryption = corosync_conf::missing_encryption(conf);
   const corosync_conf::ConfSection& totem = conf.section("totem");
   scope.is_knet = cib::is_one_of(totem.value_of("transport"), {"", "knet"});
   scope.needs_key = !cib::is_one_of(totem.value_of("crypto_hash"), {"", "none"}) ||
@@ -247,6 +250,11 @@ Strings check_hosts(CheckReport& report, CheckScope scope, Way way) {
                  "the ping timers of corosync's links do not suit the fast profile, so one lost "
                  "packet or the failure of one link can get a node fenced",
                  "Run: mainstay cluster profile fast"}});
+  }
+  if (!scope.missing_encryption.empty()) {
+    report.add({{Check::corosync, operations::Severity::warning, "", scope.missing_encryption,
+                 "Stop the cluster, and set transport knet, crypto_cipher aes256 and crypto_hash "
+                 "sha256 in corosync.conf on all nodes"}});
   }
   if (scope.needs_secret) {
     report.add(operations::check_remote_secret(hosts, own == scope.members.end() ? "" : *own));

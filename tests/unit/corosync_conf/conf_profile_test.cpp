@@ -7,6 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/corosync_conf/conf_nodes.h"
+#include "core/corosync_conf/corosync_options.h"
 
 namespace mainstay::corosync_conf {
 namespace {
@@ -90,6 +91,17 @@ TEST(ConfProfile, ComparesConsensusWithTheTokenTimeoutOfAllNodes) {
   ConfSection safe = cluster_of(3, "token: 500\nconsensus: 1400\n");
   settle_consensus(safe);
   EXPECT_EQ(timeouts(safe), "500/1400");
+}
+
+TEST(Encryption, RequiresKnetAndACipher) {
+  const auto is_missing = [](const std::string& totem) {
+    return !missing_encryption(*ConfSection::parse("totem {\n" + totem + "\n}\n")).empty();
+  };
+  EXPECT_FALSE(is_missing("crypto_cipher: aes256"));
+  EXPECT_FALSE(is_missing("transport: knet\nsecauth: on"));
+  EXPECT_TRUE(is_missing("version: 2"));
+  EXPECT_TRUE(is_missing("secauth: on\ncrypto_cipher: none"));
+  EXPECT_TRUE(is_missing("transport: udpu\nsecauth: on"));
 }
 
 }  // namespace
