@@ -121,6 +121,7 @@ Result<CibChange> safe_constraint(const Invocation& invocation, const Snapshot& 
   }
   cib::Change with_loss = forecast::acceptance_of_loss(at.cib, forecast::broken_replicas(at));
   with_loss.append_range(change->edits);
+  change->warnings.append_range(forecast::switchover_losses(change->edits, at));
   const Status accepted = forecast::accept_if_forced(
       *change, at.cib, forecast::promoted_by(with_loss, at), invocation.force);
   return accepted ? change

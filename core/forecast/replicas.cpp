@@ -193,6 +193,35 @@ BrokenReplicas promoted_by(const cib::Change& change, const cib_edit::Snapshot& 
   return promoted_among(needed, providers_after(with_loss, at));
 }
 
+Strings switchover_losses(const cib::Change& change, const cib_edit::Snapshot& at) {
+  constexpr std::string_view kPrefix = "empties_";
+  const auto mentions_loss = [&](const auto& node) {
+    return std::ranges::any_of(node.second,
+                               [&](const auto& each) { return each.second.contains(kPrefix); });
+  };
+  if (!at.cluster || std::ranges::none_of(at.cluster->private_attributes, mentions_loss)) {
+    return {};
+  }
+  const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
+  Providers after = providers_after(change, at);
+  Strings warnings;
+  for (const InstanceDetails& each : state ? details_of(*state, at.cluster->private_attributes)
+                                           : std::vector<InstanceDetails>()) {
+    const model::Resource* top = &state->resource(state->top_of(each.resource));
+    const Strings& promoted = after[{top->id, true}];
+    for (const auto& [name, value] : each.details.values) {
+      if (name.starts_with(kPrefix) && !promoted.empty() &&
+          !std::ranges::contains(promoted, each.node)) {
+        std::string what = name.substr(kPrefix.size());
+        std::ranges::replace(what, '_', ' ');
+        warnings.push_back(
+            formatted("the switchover of {} empties its {}: {}", top->id, what, value));
+      }
+    }
+  }
+  return warnings;
+}
+
 cib::Change acceptance_of_loss(const cib::Document& cib, const BrokenReplicas& replicas) {
   cib::Change change;
   for (const BrokenReplica& replica : replicas) {

@@ -65,6 +65,10 @@ BrokenReplicas broken_replicas(const cib_edit::Snapshot& at);
 /// cannot be applied promotes none.
 BrokenReplicas promoted_by(const cib::Change& change, const cib_edit::Snapshot& at);
 
+/// A warning for each primary that `change` replaces, and whose agent reports a detail such as
+/// empties_unlogged_tables.
+Strings switchover_losses(const cib::Change& change, const cib_edit::Snapshot& at);
+
 /// The edits that let the cluster promote these replicas.
 cib::Change acceptance_of_loss(const cib::Document& cib, const BrokenReplicas& replicas);
 

@@ -6,5 +6,5 @@ mainstay_library(postgresql
 mainstay_agent_plugin(postgresql OCF postgresql
   SOURCES account.cpp archive.cpp condition.cpp configuration_files.cpp data_copy.cpp follower.cpp installation.cpp instance.cpp
           launcher.cpp leader.cpp old_data.cpp origin.cpp parameters.cpp plugin.cpp promotion.cpp repair.cpp server.cpp session.cpp
-          site.cpp upkeep.cpp
+          site.cpp unlogged_tables.cpp upkeep.cpp
   DEPENDS mainstay_postgresql mainstay_shared_partial PkgConfig::libpq Threads::Threads)

@@ -18,6 +18,17 @@ bool is_unrecorded(const Site& site) {
   }
 }
 
+/// The first report with a port must have it, because the other nodes then connect.
+bool has_tls(const Site& site, const Condition& condition) {
+  try {
+    return condition.has_tls || site.shared().port != 0
+               ? condition.has_tls.value_or(site.shared().has_tls)
+               : site.files.setting("ssl") == "on";
+  } catch (const Failure&) {
+    return true;
+  }
+}
+
 }  // namespace
 
 void announce(const Site& site, const Condition& condition) {
@@ -37,6 +48,7 @@ void announce(const Site& site, const Condition& condition) {
   report.access = condition.access;
   if (condition.phase == Phase::primary || Peer{.report = report}.is_standby()) {
     report.port = site.server.port();
+    report.has_tls = has_tls(site, condition);
   }
   if (condition.is_recorded) {
     report.promotion = site.database()->promotions.back();
@@ -57,6 +69,9 @@ void describe(const Site& site, const Condition& condition) {
   }
   if (condition.progress) {
     context.set_detail("progress_percent", std::to_string(*condition.progress));
+  }
+  if (!condition.unlogged_tables.empty()) {
+    context.set_detail("empties_unlogged_tables", condition.unlogged_tables);
   }
   if (const auto& database = site.database()) {
     const SynchronousSet& set = database->set;

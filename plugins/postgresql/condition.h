@@ -19,8 +19,10 @@ struct Condition {
   bool keeps_score = false;       ///< the look was incomplete, so the last score stays
   bool is_busy = false;           ///< another look should follow at once
 
-  bool is_recorded = false;  ///< a primary that the record names
-  std::string access = {};   ///< see Report
+  bool is_recorded = false;          ///< a primary that the record names
+  std::string access = {};           ///< see Report
+  std::optional<bool> has_tls = {};  ///< nothing: the server was not asked
+  std::string unlogged_tables = {};
   Timeline timeline = 0;
   std::optional<std::uint64_t> lag = {};
   std::optional<int> progress = {};

@@ -97,6 +97,15 @@ Verdict judge_data(const Data& data, const Note& note, const Database& database,
   return judge_known_data(data, note, database, self);
 }
 
+bool may_resume(const Data& data, const Note& note, const Database& database,
+                const std::string& self) {
+  return database.set.primary == self && note.epoch == database.epoch &&
+         (!database.is_adopted || database.promotions.size() > 1) && note.repair == Repair::none &&
+         note.entered(data.newest) == database.promotions.back() &&
+         note.has_written(data.timeline) && data.is_closed && !data.has_label &&
+         data.timeline >= data.newest && data.end_of_wal >= note.position;
+}
+
 Database with_promotion(Database database, SynchronousSet set, const std::string& entered,
                         const std::string& id) {
   constexpr std::size_t kKept = 100;

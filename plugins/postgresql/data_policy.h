@@ -59,6 +59,12 @@ enum class Verdict {
 Verdict judge_data(const Data& data, const Note& note, const Database& database,
                    const std::string& self);
 
+/// Whether the data, which may run, can continue the recorded promotion on its own timeline. This
+/// node has then written it last, and has shut it down. Adopted data may be an old copy, whose
+/// timeline others have continued.
+bool may_resume(const Data& data, const Note& note, const Database& database,
+                const std::string& self);
+
 /// The record for the promotion `id` of data that has entered the promotion `entered`.
 Database with_promotion(Database database, SynchronousSet set, const std::string& entered,
                         const std::string& id);

@@ -113,6 +113,7 @@ constexpr auto kReportFields = [](auto& field, auto& report) {
   field("verifier", report.verifier);
   field("promotion", report.promotion);
   field("access", report.access);
+  field("tls", report.has_tls);
   field("contents", report.contents, kContents);
   field("system", report.system);
   field("timeline", report.timeline);

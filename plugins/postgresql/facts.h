@@ -61,6 +61,8 @@ struct Report {
   Timeline timeline = 0;
   Position position = 0;
   bool was_primary = false;
+
+  bool has_tls = false;  ///< of a server with a port
   bool operator==(const Report&) const = default;
 };
 

@@ -15,6 +15,7 @@
 #include "core/base/number.h"
 #include "core/base/text.h"
 #include "core/base/words.h"
+#include "plugins/postgresql/configuration_text.h"
 
 namespace mainstay::postgresql {
 namespace {
@@ -221,6 +222,20 @@ std::string Installation::run(const agent::CommandLine& command, Milliseconds li
   throw Failure(lines.empty() ? ended.result.reason : join(lines, "; "));
 }
 
+/// The server does not print the source of a value. So it reads a file that assigns a marker, and
+/// then includes the configuration.
+bool Installation::is_configured(const std::string& name) const {
+  constexpr const char* kFile = "mainstay-query.conf";
+  const std::string include = with_settings("", {{"include", config_file().value_or("").string()}});
+  write(kFile, name + " = 'unset'\n" + include);
+  agent::CommandLine command = server_command();
+  command.insert(command.begin() + 1, {"-C", name});
+  command.insert(command.end(), {"-c", "config_file=" + (pgdata_ / kFile).string()});
+  const std::string value = run(command, agent::time_left(context_));
+  remove(kFile);
+  return !value.starts_with("unset\n");
+}
+
 std::string Installation::setting(const std::string& name) const {
   agent::CommandLine command = server_command();
   command.insert(command.begin() + 1, {"-C", name});
@@ -288,15 +303,22 @@ History Installation::history(Timeline timeline) const {
   return parse_history(timeline, read(Path("pg_wal") / history_file(timeline)).value_or(""));
 }
 
-bool Installation::has_unlogged_tables() const {
+std::set<std::string> Installation::databases_with_unlogged_tables() const {
   const AsUser as_user(account_);
-  return std::ranges::any_of(std::array{"base", "pg_tblspc"}, [this](const char* top) {
-    const fs::recursive_directory_iterator files(pgdata_ / top,
-                                                 fs::directory_options::follow_directory_symlink |
-                                                     fs::directory_options::skip_permission_denied);
-    return std::any_of(fs::begin(files), fs::end(files),
-                       [](const auto& file) { return file.path().string().ends_with("_init"); });
-  });
+  std::set<std::string> databases;
+  for (const char* top : {"base", "pg_tblspc"}) {
+    // A running server may delete a directory meanwhile.
+    std::error_code error;
+    fs::recursive_directory_iterator file(pgdata_ / top,
+                                          fs::directory_options::follow_directory_symlink |
+                                              fs::directory_options::skip_permission_denied);
+    for (; !error && file != fs::recursive_directory_iterator(); file.increment(error)) {
+      if (file->path().native().ends_with("_init")) {
+        databases.insert(file->path().parent_path().filename());
+      }
+    }
+  }
+  return databases;
 }
 
 std::optional<Path> Installation::wal_directory() const {

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -46,12 +47,15 @@ class Installation {
   std::string program(int major, const char* name) const;
   /// From the configuration files. It starts a process, and fails if they have an error.
   std::string setting(const std::string& name) const;
+  /// Whether a configuration file assigns that text setting, even if to its default.
+  bool is_configured(const std::string& name) const;
 
   /// It runs pg_controldata if the control file has changed since the last call.
   Data inspect() const;
   Timeline newest_timeline() const;
   History history(Timeline timeline) const;
-  bool has_unlogged_tables() const;
+  /// Their OIDs. It reads all directories of the data.
+  std::set<std::string> databases_with_unlogged_tables() const;
   /// The target of pg_wal, if that is a link.
   std::optional<Path> wal_directory() const;
   std::vector<Path> tablespaces() const;

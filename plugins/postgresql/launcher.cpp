@@ -11,6 +11,7 @@ namespace mainstay::postgresql {
 namespace {
 
 constexpr int kCrashesBeforeCopy = 3;
+constexpr Position kPageHeader = 64;  ///< The shutdown record may span one.
 
 std::string crash_file(const Site& site) {
   return agent::state_path(site.context, ".crashes");
@@ -164,6 +165,26 @@ bool Launcher::must_wait(Site& site, Condition& condition) {
          since_failure_.observe(formatted("crash {}", count)) < pause_after(count - 1);
 }
 
+/// A start as a standby would empty the unlogged tables. A member that is ahead shows that the data
+/// is an old copy, which must fetch the missing WAL as a standby.
+bool Launcher::awaits_promotion(const Site& site, const Data& data) {
+  if (!may_resume(data, site.note(), *site.database(), site.self) ||
+      site.peer_in(Phase::unrecorded)) {
+    return false;
+  }
+  if (unlogged_.first != data.checkpoint) {
+    unlogged_ = {data.checkpoint, !site.files.databases_with_unlogged_tables().empty()};
+  }
+  return unlogged_.second && std::ranges::none_of(site.peers(), [&](const auto& each) {
+           try {
+             return each.second.is_standby() && site.contact(each.first, site.limit(1s)).position >
+                                                    data.end_of_wal + kPageHeader;
+           } catch (const Failure&) {
+             return false;
+           }
+         });
+}
+
 void Launcher::look(Site& site, bool is_urgent, Condition& condition) {
   condition.summary = "starting";
   if (!is_urgent && Clock::now() - stopped_ < 1s && is_failover_pending(site)) {
@@ -185,7 +206,13 @@ void Launcher::look(Site& site, bool is_urgent, Condition& condition) {
   }
   failed_repairs_ = 0;
   require_space(site, data);
-  if (!must_wait(site, condition)) {
+  if (awaits_promotion(site, data)) {
+    site.files.disable_distribution_start();
+    retire(site);
+    condition.phase = Phase::starting;
+    condition.summary = "it starts with its promotion, which keeps the unlogged tables";
+    condition.score = promotion_score(site.database()->set, site.parameters.mode, site.self);
+  } else if (!must_wait(site, condition)) {
     launch(site, data);
     condition.phase = Phase::starting;
     condition.summary = "starting";

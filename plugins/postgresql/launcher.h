@@ -2,6 +2,8 @@
 // Decides what a started instance without a server does next: wait, repair its data, or launch.
 #pragma once
 
+#include <utility>
+
 #include "plugins/postgresql/condition.h"
 
 namespace mainstay::postgresql {
@@ -17,10 +19,13 @@ class Launcher {
  private:
   void repair(Site& site, Verdict verdict, Condition& condition);
   bool must_wait(Site& site, Condition& condition);
+  bool awaits_promotion(const Site& site, const Data& data);
 
   Clock::time_point stopped_;
   Steadiness since_failure_;
   int failed_repairs_ = 0;
+  /// The checkpoint of closed data that was searched for unlogged tables, and the result
+  std::pair<Position, bool> unlogged_;
 };
 
 /// Why data with a verdict that requires an administrator is not used, and the remedy.

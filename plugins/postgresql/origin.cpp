@@ -94,12 +94,7 @@ void begin_database(Site& site, Condition& condition) {
     return;
   }
   require_supported(site, data);
-  if (!data.is_standby && site.files.has_unlogged_tables()) {
-    throw Failure(
-        "the database has unlogged tables, which every start and every failover empties. To accept "
-        "that, run " +
-        site.command("adopt", site.self));
-  }
+
   // A note without its record means nothing, whereas a record without its note would block.
   const Database database = database_of(site, data);
   note_origin(site, database, data);

@@ -79,9 +79,33 @@ void await_promotion(const Site& site, Session* session) {
                 agent::service_output(site.context, site.files.server_options()));
 }
 
+/// The replicas join the set as after any start, because a new server may acknowledge commits
+/// before its checkpointer has read the list.
+void resume(Site& site) {
+  const Data data = site.files.inspect();
+  Database database = *site.database();
+  if (!may_resume(data, site.note(), database, site.self) || site.server.has_processes()) {
+    throw Failure("the server has exited before its promotion");
+  }
+  const Mode mode = site.parameters.mode;
+  database.set = after_promotion(database.set, mode, site.self, {}).value();
+  site.record(database, site.limit(5s));
+  site.change_note([](Note& note) { note.is_writable = true; });
+  site.server.launch(data, {.lowers_limits = true,
+                            .is_writable = true,
+                            .address = site.address(),
+                            .source = {{"synchronous_standby_names",
+                                        standby_names(commits_wait_for(database.set, mode), "")}}});
+  await_promotion(site, nullptr);
+}
+
 }  // namespace
 
 void promote_server(Site& site, Session* session) {
+  if (!site.server.find()) {
+    resume(site);
+    return;
+  }
   const Mode mode = site.parameters.mode;
   const bool was_primary = site.database()->set.primary == site.self;
   const Nodes responding = session == nullptr ? Nodes{} : gather_members(site, *session);

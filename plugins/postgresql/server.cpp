@@ -38,8 +38,9 @@ bool has_written_shutdown_checkpoint(const Installation& files) {
 }
 
 /// The default admits neither the replicas nor the clients of a floating address.
-std::string listen_addresses(const std::string& configured, const std::string& address) {
-  if (configured == "localhost" || configured.empty()) {
+std::string listen_addresses(const Installation& files, const std::string& address) {
+  const std::string configured = files.setting("listen_addresses");
+  if (configured == "localhost" && !files.is_configured("listen_addresses")) {
     return "*";
   }
   std::string words = configured;
@@ -48,7 +49,8 @@ std::string listen_addresses(const std::string& configured, const std::string& a
   const bool has_it = std::ranges::any_of(split_at_spaces(words), [&](const std::string& word) {
     return word == "*" || word == any || word == address;
   });
-  return has_it || address.empty() ? configured : configured + "," + address;
+  return has_it || address.empty() ? configured
+                                   : configured + (configured.empty() ? "" : ",") + address;
 }
 
 }  // namespace
@@ -95,8 +97,8 @@ void Server::launch(const Data& data, const LaunchOptions& options) const {
     set(setting);
   }
   set(options.is_pinned ? kPinned : "recovery_target_timeline=latest");
-  set(options.lowers_limits ? "hot_standby=off" : "hot_standby=on");
-  set("listen_addresses=" + listen_addresses(files_.setting("listen_addresses"), options.address));
+  set(options.lowers_limits && !options.is_writable ? "hot_standby=off" : "hot_standby=on");
+  set("listen_addresses=" + listen_addresses(files_, options.address));
   for (const auto& [name, required] : data.limits) {
     if (!options.lowers_limits && leading_number<std::uint64_t>(files_.setting(name)) < required) {
       set(formatted("{}={}", name, required));
@@ -108,7 +110,9 @@ void Server::launch(const Data& data, const LaunchOptions& options) const {
                    {"primary_conninfo", ""},
                    {"primary_slot_name", ""}});
   configure(settings);
-  if (!files_.has_file("standby.signal")) {
+  if (options.is_writable) {
+    files_.remove("standby.signal");
+  } else if (!files_.has_file("standby.signal")) {
     files_.write("standby.signal", "");
   }
   files_.remove(kOptionsFile);
@@ -196,7 +200,7 @@ bool Server::listens_on(const std::string& address) const {
              agent::OcfExitCode::success;
 }
 
-Session Server::connect(Milliseconds limit) const {
+Session Server::connect(Milliseconds limit, const std::string& database) const {
   const std::string sockets = pid_file_line(5);
   if (sockets.empty()) {
     throw SessionFailure(
@@ -205,12 +209,13 @@ Session Server::connect(Milliseconds limit) const {
   }
   Session session(
       files_.account(),
-      formatted("host={} port={} user={} dbname=postgres application_name=mainstay "
+      formatted("host={} port={} user={} dbname={} application_name=mainstay "
                 "options='-c statement_timeout=0 -c idle_session_timeout=0 -c log_statement=none "
                 "-c log_min_duration_statement=-1 -c search_path=pg_catalog "
                 "-c default_transaction_read_only=off -c default_transaction_isolation=read\\\\ "
                 "committed'",
-                connection_value(sockets), port(), connection_value(files_.account().name)),
+                connection_value(sockets), port(), connection_value(files_.account().name),
+                connection_value(database)),
       limit);
   session.query("SET synchronous_commit = local", limit);
   return session;

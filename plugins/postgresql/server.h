@@ -20,8 +20,11 @@ struct LaunchOptions {
   /// It uses the local limits even if the last primary had higher ones, and therefore accepts no
   /// connections before its promotion.
   bool lowers_limits = false;
+  /// It does not start as a standby. Only a recorded promotion may set this.
+  bool is_writable = false;
   std::string address = {};  ///< on which it must listen
-  Settings source = {};      ///< primary_conninfo and primary_slot_name; empty: none
+  Settings source =
+      {};  ///< primary_conninfo and primary_slot_name, or else synchronous_standby_names
 };
 
 class Server {
@@ -35,13 +38,13 @@ class Server {
   /// Whether backends remain. They can still commit after the postmaster was killed.
   bool has_processes() const;
 
-  /// Starts the server as a standby, and does not wait for it.
+  /// Starts the server, and does not wait for it.
   void launch(const Data& data, const LaunchOptions& options) const;
   /// Tries a fast shutdown, then an immediate one, then SIGKILL. Afterwards no process remains.
   void stop() const;
 
   /// Connects as the superuser. Commits of this session wait for no replica.
-  Session connect(Milliseconds limit) const;
+  Session connect(Milliseconds limit, const std::string& database = "postgres") const;
   /// 0 while the server has not opened it.
   int port() const;
   /// False if it listens only on the loopback interface.

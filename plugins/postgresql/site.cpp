@@ -114,12 +114,15 @@ std::string Site::connection(const std::string& peer) const {
     throw Failure(peer +
                   " has no address for replication. Check the parameter replication_network");
   }
+  // The password proves the peer, so its certificate may be self-signed.
+  const std::string_view own = context.parameter("connection_options");
+  const bool requires_tls = report.has_tls && !own.contains("sslmode");
   return formatted(
       "host={} hostaddr={} port={} user={} passfile={} connect_timeout=5 keepalives_idle=5 "
-      "keepalives_interval=2 keepalives_count=3 tcp_user_timeout=15000 {}",
+      "keepalives_interval=2 keepalives_count=3 tcp_user_timeout=15000 {}{}",
       connection_value(peer), connection_value(report.address), report.port, name_for(self),
       connection_value((directory_ / "passfile").string()),
-      context.parameter("connection_options"));
+      requires_tls ? "sslmode=require channel_binding=require " : "", own);
 }
 
 Session Site::connect(const std::string& peer, const std::string& options,

@@ -155,7 +155,7 @@ void Upkeep::run(Site& site, Session& session, bool is_primary) {
           "(SELECT reset_val FROM pg_settings WHERE name = 'synchronous_commit'), "
           "EXISTS (SELECT FROM pg_settings WHERE pending_restart AND source <> 'command line'), "
           "(SELECT min(slot_name::text) FROM pg_replication_slots WHERE slot_type = 'logical' AND "
-          "NOT temporary) "
+          "NOT temporary), current_setting('ssl')::bool "
           "FROM pg_control_checkpoint()",
           is_primary ? "pg_current_wal_insert_lsn(), pg_current_wal_flush_lsn()"
                      : "pg_last_wal_replay_lsn(), pg_last_wal_replay_lsn()"),
@@ -168,6 +168,10 @@ void Upkeep::run(Site& site, Session& session, bool is_primary) {
   credentials_ = credentials;
 
   needs_restart_ = state.flag(6);
+  has_tls_ = state.flag(8);
+  if (is_primary) {
+    unlogged_.refresh(site, session);
+  }
   if (!is_primary) {
     warning_.clear();
   } else if (site.parameters.mode != Mode::async && state.text(5) != "on" &&
@@ -197,6 +201,8 @@ void Upkeep::run(Site& site, Session& session, bool is_primary) {
 
 void Upkeep::add_to(Condition& condition) const {
   condition.access = access_;
+  condition.has_tls = has_tls_;
+  condition.unlogged_tables = unlogged_.names();
   condition.needs_restart = needs_restart_;
   condition.notice = condition.notice.empty() ? warning_ : condition.notice;
 }

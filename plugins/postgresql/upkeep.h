@@ -3,9 +3,11 @@
 // note of its position.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "plugins/postgresql/condition.h"
+#include "plugins/postgresql/unlogged_tables.h"
 
 namespace mainstay::postgresql {
 
@@ -33,6 +35,8 @@ class Upkeep {
   std::string access_;
   std::string warning_;
   bool needs_restart_ = false;
+  std::optional<bool> has_tls_;
+  UnloggedTables unlogged_;
 };
 
 }  // namespace mainstay::postgresql

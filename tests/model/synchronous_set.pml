@@ -117,6 +117,8 @@ inline propose(n) {
 #define MAY_PROMOTE (me.role == standby && me.progress == 0 && changes < CHANGES && HAS(record.members, _pid))
 #endif
 
+#define MAY_RESUME (me.role == stopped && me.progress == 0 && record.primary_node == _pid)
+
 inline record_promotion(responding) {
 #ifdef EARLY_PROMOTION
   send((record.members & responding) | SELF, 0);
@@ -182,6 +184,13 @@ end:
 #else
   :: d_step { me.progress == recorded -> me.effective = me.recorded_members & ~SELF; configure(me.effective); me.progress = listed }
   :: d_step { me.progress == listed -> promote() }
+#endif
+
+  /* may_resume(). The recorded primary starts as writable, and so keeps its unlogged tables. */
+#ifdef UNRECORDED_RESUME
+  :: d_step { MAY_RESUME -> configure(0); me.effective = 0; promote() }
+#else
+  :: d_step { MAY_RESUME && changes < CHANGES -> record_promotion(0) }
 #endif
 
   /* may_replace_data(). The server is stopped first. A rewind or a copy may end at any point. */

@@ -127,18 +127,45 @@ def test_simultaneous_adopt_on_both_nodes(lab):
         assert cluster.fingerprint(loser) == before[loser]
 
 
-def test_unlogged_tables_require_adopt(lab):
+def test_clean_restarts_keep_unlogged_tables(lab):
     cluster = prepared(lab)
     with cluster.diagnosed("unlogged"):
         cluster.start_by_hand("node1")
-        cluster.sql("node1", "CREATE UNLOGGED TABLE cache AS SELECT 1")
+        cluster.sql("node1", "CREATE UNLOGGED TABLE cache AS SELECT 1 AS n; CREATE TABLE logged (n int)")
         cluster.stop_by_hand("node1")
-        before = cluster.fingerprint("node1")
         cluster.create_resource()
-        cluster.wait_for_notice("unlogged tables.*adopt --node node1")
-        assert cluster.fingerprint("node1") == before
-        cluster.mainstay("resource action db adopt --yes", "node1")
-        cluster.wait_until_healthy()
+        for rows, commands in enumerate(((), ("resource restart db-clone",), ("resource disable db-clone --wait", "resource enable db-clone"),
+                                         ("cluster stop --all", "cluster start --all --wait")), start=1):
+            for command in commands:
+                cluster.mainstay(command, "node1")
+            assert cluster.wait_until_healthy() == "node1"
+            assert cluster.sql("node1", "SELECT count(*) FROM cache") == str(rows), commands
+            cluster.sql("node1", "INSERT INTO cache VALUES (1); INSERT INTO logged VALUES (1)")
+            cluster.wait_for_sql("node2", "SELECT count(*) FROM logged", str(rows))
+        for command in ("resource move db-clone node2 --promoted", "node standby node1"):
+            cluster.wait_for_command("node2", f"mainstay {command} --plan 2>&1 | grep 'unlogged tables: postgres.public.cache'")
+        cluster.mainstay("resource move db-clone node2 --promoted")
+        assert cluster.wait_until_healthy() == "node2"
+        assert cluster.sql("node2", "SELECT (SELECT count(*) FROM cache), (SELECT count(*) FROM logged)") == "0|4"
+        assert cluster.repairs("node1") == []
+
+
+def test_explicit_localhost_stays_and_replication_requires_tls(lab):
+    cluster = prepared(lab)
+    with cluster.diagnosed("listen"):
+        cluster.configure("node1", "listen_addresses = 'localhost'")
+        cluster.create_resource()
+        assert cluster.wait_until_healthy() == "node1"
+        assert cluster.sql("node1", "SHOW listen_addresses").startswith("localhost,")
+        cluster.on_each(lambda node: cluster.as_postgres(node, "cd $PGDATA && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=any "
+                                                               "-keyout own.key -out own.crt"))
+        for setting in ("ssl_key_file = 'own.key'", "ssl_cert_file = 'own.crt'", "ssl = on"):
+            cluster.on_each(lambda node, setting=setting: cluster.sql(node, f"ALTER SYSTEM SET {setting}"))
+        cluster.on_each(lambda node: cluster.sql(node, "SELECT pg_reload_conf()"))
+        cluster.wait_for_sql("node2", "SELECT conninfo LIKE '%channel_binding=require%' FROM pg_stat_wal_receiver", "t")
+        cluster.wait_for_sql("node1", "SELECT ssl FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)", "t")
+        cluster.diverge()
+        assert cluster.wait_until_healthy() == "node2"
 
 
 def test_mount_points_tablespace_and_linked_wal(lab):

@@ -46,6 +46,31 @@ TEST(FirstPrimary, RequiresAnAdministratorIfOtherDataMayBeNewer) {
   EXPECT_TRUE(first_primary({{"a", copy_at(9)}}).needs_person);
 }
 
+TEST(Resumption, RequiresTheRecordedPrimaryWithTheDataThatItHasShutDown) {
+  struct Case {
+    Database database{.system = 7, .epoch = "e", .promotions = {"p1", "p2"}, .set = {"a", {"a"}}};
+    Data data{.is_closed = true, .timeline = 2, .end_of_wal = 60, .newest = 2};
+    Note note{
+        .epoch = "e", .promotion = "p2", .previous = "p2", .was_primary = true, .position = 60};
+  };
+  const auto resumes = [](void (*change)(Case&)) {
+    Case it;
+    change(it);
+    return may_resume(it.data, it.note, it.database, "a");
+  };
+  EXPECT_TRUE(resumes([](Case&) {}));
+  EXPECT_FALSE(resumes([](Case& it) { it.database.set.primary = "b"; }));
+  EXPECT_FALSE(resumes([](Case& it) { it.data.is_closed = false; }));
+  EXPECT_FALSE(resumes([](Case& it) { it.data.end_of_wal = 59; }));
+  EXPECT_FALSE(resumes([](Case& it) { it.data.newest = 3; }));
+  EXPECT_FALSE(resumes([](Case& it) { it.note.was_primary = false; }));
+  EXPECT_FALSE(resumes([](Case& it) { it.database.promotions.emplace_back("interrupted"); }));
+  EXPECT_FALSE(resumes([](Case& it) {
+    it.database.promotions = {"p2"};
+    it.database.is_adopted = true;
+  }));
+}
+
 /// The replica b of the primary a.
 struct JudgedData : testing::Test {
   Database database{.system = 7, .epoch = "e", .promotions = {"p1", "p2"}, .set = {"a", {"a"}}};
