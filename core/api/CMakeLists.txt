@@ -39,7 +39,7 @@ mainstay_program(mainstay-gate DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay
 target_compile_definitions(mainstay-gate PRIVATE MAINSTAY_VERSION="${PROJECT_VERSION}")
 
 mainstay_program(mainstay-session DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay
-  SOURCES session/password.cpp session/session.cpp session/session_main.cpp session/trusted_hosts.cpp
+  SOURCES session/account_watch.cpp session/password.cpp session/session.cpp session/session_main.cpp session/trusted_hosts.cpp
   DEPENDS mainstay_api mainstay_api_transport mainstay_linux ${MAINSTAY_PAM})
 target_compile_definitions(mainstay-session PRIVATE MAINSTAY_VERSION="${PROJECT_VERSION}"
   MAINSTAY_COMMAND="${CMAKE_INSTALL_FULL_BINDIR}/mainstay")

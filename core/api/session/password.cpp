@@ -85,6 +85,11 @@ class Pam {
     return std::string(static_cast<const char*>(user));
   }
 
+  bool admits_account() {
+    result_ = result_ == PAM_SUCCESS ? ::pam_acct_mgmt(handle_, PAM_SILENT) : result_;
+    return result_ == PAM_SUCCESS;
+  }
+
  private:
   pam_conv conversation_;
   pam_handle_t* handle_ = nullptr;
@@ -117,6 +122,10 @@ void remember_login(uid_t user) {
 
 Result<std::string> check_password(const Login& login, const std::string& directory) {
   return Pam(login, directory).check();
+}
+
+bool is_account_valid(const Login& login, const std::string& directory) {
+  return Pam(login, directory).admits_account();
 }
 
 Status check_membership(const std::string& name) {

@@ -14,6 +14,9 @@ namespace mainstay::api {
 /// system's. Errors: Errc::permission_denied with the reason, for the audit log only.
 Result<std::string> check_password(const Login& login, const std::string& directory);
 
+/// Whether PAM still admits the account. It requires root.
+bool is_account_valid(const Login& login, const std::string& directory);
+
 /// Queries the user database. Errors: Errc::permission_denied if the user is unknown, or is
 /// neither root nor a member of haclient.
 Status check_membership(const std::string& name);

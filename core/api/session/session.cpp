@@ -97,12 +97,18 @@ Result<std::string> Session::identify(const Login& login) const {
   return invited ? Result<std::string>("root") : invited.error();
 }
 
+Status Session::watch_and_become(const Login& login) {
+  const Status watched = account_.start(login, settings_.pam_directory);
+  return watched ? become(login.user) : watched;
+}
+
 void Session::log_in(const Login& login) {
   const auto user = identify(login);
   const bool is_host = !login.host_key.empty();
-  const Status may = !user     ? Status(user.error())
-                     : is_host ? trust_host(login, *user, settings_.known_hosts)
-                               : become(*user);
+  const Status may = !user ? Status(user.error())
+                     : is_host
+                         ? trust_host(login, *user, settings_.known_hosts)
+                         : watch_and_become({.user = *user, .password = {}, .from = login.from});
   log_audit({.user = login.user,
              .from = login.from,
              .did = !is_host ? "log in"
@@ -151,6 +157,15 @@ void Session::on_order(const ApiRequest& request) {
 }
 
 void Session::on_request(const ApiRequest& request) {
+  if (!account_.is_valid()) {
+    log_audit({.user = login_.user,
+               .from = login_.from,
+               .did = "continue the session",
+               .result = "denied",
+               .reason = "the account is locked, has expired or has another password"});
+    answer(request.id, refusal(401, "not logged in, or the session has expired", "log in"));
+    return;
+  }
   auto call = call_for(request);
   if (!call) {
     answer(request.id, refusal(call.error()));

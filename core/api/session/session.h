@@ -13,6 +13,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include "core/api/session/account_watch.h"
 #include "core/api/session/change_watch.h"
 #include "core/api/session/routes.h"
 #include "core/base/time.h"
@@ -56,6 +57,7 @@ class Session {
   void log_in(const Login& login);
   void log_in(const HostLogin& host);
   Result<std::string> identify(const Login& login) const;
+  Status watch_and_become(const Login& login);
   void on_order(const ApiRequest& request);
   void on_request(const ApiRequest& request);
   bool is_repeated(const ApiRequest& request);
@@ -71,7 +73,8 @@ class Session {
   std::shared_ptr<ipc::FrameSocket> gate_;
   ChangeWatch watch_;
   bool greeted_ = false;
-  Login login_;       ///< without the password; no user: it is no person
+  Login login_;  ///< without the password; no user: it is no person
+  AccountWatch account_;
   std::string host_;  ///< the name of a known host
   std::deque<Past> past_;
   std::deque<Waiting> waiting_;
