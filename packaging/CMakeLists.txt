@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # What is installed besides programs, plugins and headers. systemd's folders are the same on every distribution.
 foreach(service mainstayd mainstay-remoted mainstay-gate mainstay-session@ mainstay-journals@ mainstay-operations@
-                mainstay-metrics@all mainstay-metrics@)
+                mainstay-metrics@all mainstay-metrics@ mainstay-checks)
   configure_file(${service}.service.in ${service}.service @ONLY)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${service}.service DESTINATION lib/systemd/system)
 endforeach()
 install(FILES mainstay-gate.socket mainstay-session.socket mainstay-journals.socket mainstay-metrics.socket mainstay-resources.target
-  mainstay-operations.socket
+  mainstay-operations.socket mainstay-checks.socket
   DESTINATION lib/systemd/system)
 install(FILES not-on-remote-node.conf DESTINATION lib/systemd/system/mainstayd.service.d)
 # The two families have their common rules in files of different names.
@@ -37,7 +37,7 @@ install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay.conf.5 DESTINATION ${CMAKE_I
 # Who meets the name of a helper or unit finds it in the page of the daemon.
 mainstay_install_links(${CMAKE_INSTALL_FULL_MANDIR}/man8/mainstayd.8 DESTINATION ${CMAKE_INSTALL_FULL_MANDIR}/man8
   NAMES mainstay-agent-host.8 mainstay-alert.8 mainstay-alert-webhook.8 mainstay-cib-writer.8 mainstay-corosync.8
-        mainstay-gate.8 mainstay-generator.8 mainstay-journals.8 mainstay-metrics.8 mainstay-ocf.8 mainstay-quorum.8 mainstay-resources.8 mainstay-session.8
+        mainstay-gate.8 mainstay-generator.8 mainstay-guard.8 mainstay-journals.8 mainstay-metrics.8 mainstay-ocf.8 mainstay-quorum.8 mainstay-resources.8 mainstay-session.8
         mainstay-operations.8 mainstay-tls.8)
 mainstay_install_links(${CMAKE_INSTALL_FULL_MANDIR}/man8/mainstay-remoted.8 DESTINATION ${CMAKE_INSTALL_FULL_MANDIR}/man8
   NAMES mainstay-remote-link.8)

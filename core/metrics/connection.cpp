@@ -169,13 +169,15 @@ Response check_response(std::string_view path) {
 
 }  // namespace
 
-void serve_connection(int turns) {
+void serve_connection(Offer offer, int turns) {
   ::alarm(kLifetimeSeconds);
   const std::string path = requested_path();
   if (path.empty()) {
     std::_Exit(0);
   }
-  const Response response = path == kMetricsPath ? metrics_response(turns) : check_response(path);
+  const Response response = path == kMetricsPath && offer == Offer::everything
+                                ? metrics_response(turns)
+                                : check_response(path);
   drop_privileges();
   respond(response);
 }

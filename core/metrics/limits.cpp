@@ -11,12 +11,12 @@
 
 namespace mainstay::metrics {
 
-Limits limits_of_socket() {
-  auto query = Process::start(
-      {.arguments = {"systemctl", "show", "--property=MaxConnections,MaxConnectionsPerSource",
-                     "mainstay-metrics.socket"},
-       .search_path = true,
-       .timeout = Duration{1'000}});
+Limits limits_of_socket(const char* unit) {
+  auto query =
+      Process::start({.arguments = {"systemctl", "show",
+                                    "--property=MaxConnections,MaxConnectionsPerSource", unit},
+                      .search_path = true,
+                      .timeout = Duration{1'000}});
   const std::string output = query ? query->wait().output : "";
   Limits limits;
   for (std::string_view rest = output; !rest.empty();) {

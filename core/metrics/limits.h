@@ -13,6 +13,6 @@ struct Limits {
 
 /// The unit's MaxConnections and MaxConnectionsPerSource. A limit that systemd does not report
 /// within a second keeps the value above.
-Limits limits_of_socket();
+Limits limits_of_socket(const char* unit);
 
 }  // namespace mainstay::metrics

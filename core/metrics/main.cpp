@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// mainstay-metrics: serves the metrics and the checks of load balancers. With listening sockets
-// from systemd, it forks for each connection, because a unit for each check would be slow and would
-// fill the journal. Otherwise, standard input and output are one connection.
+// mainstay-metrics [--checks]: serves the metrics and the checks of load balancers, or only those.
+// With listening sockets from systemd, it forks for each connection, because a unit for each check
+// would be slow and would fill the journal. Otherwise, standard input and output are one
+// connection.
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -54,7 +55,10 @@ bool is_outdated() {
 
 class Server {
  public:
-  explicit Server(int listeners) {
+  Server(int listeners, Offer offer)
+      : offer_(offer),
+        limits_(limits_of_socket(offer == Offer::checks ? "mainstay-checks.socket"
+                                                        : "mainstay-metrics.socket")) {
     for (int fd = kFirstListener; fd < kFirstListener + listeners; ++fd) {
       ::fcntl(fd, F_SETFL, O_NONBLOCK);
       listeners_.push_back({fd, POLLIN, 0});
@@ -102,11 +106,12 @@ class Server {
       }
       ::dup2(connection.get(), STDIN_FILENO);
       ::dup2(connection.get(), STDOUT_FILENO);
-      serve_connection(turns_.get());
+      serve_connection(offer_, turns_.get());
     }
   }
 
-  const Limits limits_ = limits_of_socket();
+  Offer offer_;
+  Limits limits_;
   std::vector<pollfd> listeners_;
   std::map<pid_t, std::string> sources_;  ///< by the process that serves the connection
   UniqueFd turns_{::memfd_create("turns", MFD_CLOEXEC)};
@@ -115,16 +120,18 @@ class Server {
 }  // namespace
 }  // namespace mainstay::metrics
 
-int main() {
+int main(int argc, char** argv) {
   using namespace mainstay::metrics;
+  const Offer offer =
+      argc > 1 && std::string(argv[1]) == "--checks" ? Offer::checks : Offer::everything;
   // A socket unit with Accept=yes passes the connection itself.
   int is_listening = 0;
   socklen_t size = sizeof is_listening;
   if (number_in("LISTEN_PID") != ::getpid() ||
       ::getsockopt(kFirstListener, SOL_SOCKET, SO_ACCEPTCONN, &is_listening, &size) != 0 ||
       is_listening == 0) {
-    serve_connection();
+    serve_connection(offer);
   }
-  Server(number_in("LISTEN_FDS")).run();
+  Server(number_in("LISTEN_FDS"), offer).run();
   return 0;
 }

@@ -217,10 +217,10 @@ ctest --test-dir %{__cmake_builddir} --output-on-failure %{?_smp_mflags} -L '^pa
 %post
 systemd-sysusers mainstay.conf
 systemd-tmpfiles --create mainstay.conf || :
-%systemd_post mainstayd.service mainstay-gate.socket mainstay-metrics.socket
+%systemd_post mainstayd.service mainstay-gate.socket mainstay-metrics.socket mainstay-checks.socket
 
 %preun
-%systemd_preun mainstay-gate.socket mainstay-metrics.socket mainstayd.service
+%systemd_preun mainstay-gate.socket mainstay-metrics.socket mainstay-checks.socket mainstayd.service
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
   systemctl stop mainstay-session.socket mainstay-journals.socket mainstay-operations.socket mainstay-resources.target
 fi
@@ -230,7 +230,7 @@ if [ "$1" = 0 ]; then
   # As what resources were started is kept where they run on.
   rm -f /run/mainstay/mainstayd.lock /run/mainstay/restart-record /run/mainstay/plugin-inventory
   rmdir /run/mainstay/actions /run/mainstay/started /run/mainstay/processes /run/mainstay 2>/dev/null || :
-  rm -rf /run/mainstay-gate
+  rm -rf /run/mainstay-gate /run/mainstay/start-by-hand %{_sysconfdir}/mainstay/guarded-units
 fi
 # Resources run on.
 %systemd_postun_with_restart mainstayd.service mainstay-gate.service
@@ -344,6 +344,8 @@ fi
 %{_unitdir}/mainstay-operations.socket
 %{_unitdir}/mainstay-operations@.service
 %{_unitdir}/mainstay-session@.service
+%{_unitdir}/mainstay-checks.socket
+%{_unitdir}/mainstay-checks.service
 %{_unitdir}/mainstay-metrics.socket
 %{_unitdir}/mainstay-metrics@all.service
 %{_unitdir}/mainstay-metrics@.service

@@ -15,7 +15,7 @@ ROLES = ("started", "promoted", "unpromoted")
 
 def await_codes(admin, node, codes, resource="db-clone", option=""):
     """`codes` are those of the three checks."""
-    checks = [f"curl -s {option} -o /dev/null -w '%{{http_code}} ' http://{node}:9664/resources/{resource}/{role}" for role in ROLES]
+    checks = [f"curl -s {option} -o /dev/null -w '%{{http_code}} ' http://{node}:9665/resources/{resource}/{role}" for role in ROLES]
     admin.type_until("balancer", "; ".join(checks), expect=f"^{codes} $")
 
 
@@ -45,10 +45,10 @@ def test_load_balancer(lab, admin):
         await_codes(admin, "node1", "200 200 503", option=option)
         await_codes(admin, "node2", "200 503 200", "db", option)
     await_codes(admin, "node1", "404 404 404", "nothing")
-    admin.type("balancer", "curl -sS --fail http://node1:9664/metrics", expect="^mainstay_health 0$")
+    admin.type("balancer", "curl -s -w '%{http_code}' http://node1:9665/metrics", expect="^404$")
 
     admin.chapter("Graceful restarts and a refresh fail no check")
-    checks = "while [ ! -e /run/enough ]; do curl -s -w '%{http_code}\\n' http://node1:9664/resources/db-clone/promoted; done"
+    checks = "while [ ! -e /run/enough ]; do curl -s -w '%{http_code}\\n' http://node1:9665/resources/db-clone/promoted; done"
     admin.type("balancer", f"cat >/run/checks <<'END'\n{checks}\nEND")
     admin.type("balancer", "systemd-run --unit=checks -p StandardOutput=file:/run/codes sh /run/checks")
     for command in ("systemctl restart mainstayd", "mainstay resource refresh db", "systemctl restart mainstayd"):
@@ -78,5 +78,5 @@ def test_load_balancer(lab, admin):
 
     admin.chapter("A stop leaves no last answer")
     admin.type("node1", "mainstay cluster stop")
-    admin.type("balancer", "curl -s -w '%{http_code}' http://node1:9664/resources/db-clone/started", expect="^503$")
+    admin.type("balancer", "curl -s -w '%{http_code}' http://node1:9665/resources/db-clone/started", expect="^503$")
     await_primary(admin, "node2")

@@ -49,7 +49,11 @@ def metrics(admin):
         r'^ha_cluster_corosync_rings{address="172.16.0.1",node_id="1",number="0",ring_id=".*"} 1$',
         r'^ha_cluster_scrape_success{collector="pacemaker"} 1$', r'^ha_cluster_scrape_success{collector="corosync"} 1$',
         r'^mainstay_failures_total{operation="monitor",resource="Web",result="not running"} 1$',
-        r'^mainstay_recovery_duration_seconds_count{resource="Web"} 1$', "^mainstay_membership_changes_total 2$"))
+        r'^mainstay_recovery_duration_seconds_count{resource="Web"} 1$',
+        "^mainstay_membership_changes_total [23]$"))  # The first join counts if node1 was faster.
+    admin.type("node1", "systemctl enable --now mainstay-checks.socket")
+    for path, code in (("resources/Web/started", 200), ("metrics", 404)):
+        admin.type("node2", f"curl -s -w '%{{http_code}}' http://node1:9665/{path}", expect=f"^{code}$")
     drop_ins(admin, scrape)
 
 
