@@ -22,6 +22,9 @@ std::string without_url_secrets(std::string_view recipient);
 /// Whether a resource id or parameter name can be one step of the path to a secret's file.
 bool is_secret_file_name(std::string_view name);
 
+/// Stands in the configuration for a value that each node stores in a file.
+inline constexpr const char* kSecretMark = "lrm://";
+
 /// Replaces a secret in output. The scheduler does not treat this value as a change.
 inline constexpr const char* kHiddenSecret = "******";
 

@@ -14,11 +14,13 @@
 #include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/number.h"
+#include "core/base/secrets.h"
 #include "core/cib/accepted.h"
 #include "core/cib/digest.h"
 #include "core/cib/query.h"
 #include "core/cib/stored_level.h"
 #include "core/cib_store/files.h"
+#include "core/cib_store/former_secrets.h"
 #include "core/cib_store/record_files.h"
 
 namespace mainstay::cib_store {
@@ -86,6 +88,20 @@ void prune(Files& files, const std::string& directory, std::string_view prefix, 
   for (std::size_t i = keep; i < existing.size(); ++i) {
     files.remove(existing[i].path);
   }
+}
+
+Status hide_new_secrets(Files& files, const std::string& directory, std::string_view text) {
+  std::vector<Generation> past = generations(files, directory, kOldPrefix).value_or({});
+  if (past.empty() ||
+      !has_new_secret(text, files.read(past.front().path, cib::Document::kMaxBytes).value_or(""))) {
+    return Done{};
+  }
+  past.append_range(generations(files, directory, kAsidePrefix).value_or({}));
+  Status hidden = Done{};
+  for (auto each = past.begin(); hidden && each != past.end(); ++each) {
+    hidden = hide_former_secrets(files, each->path, text);
+  }
+  return hidden;
 }
 
 Status sync_and_unmark(Files& files, const std::string& directory) {
@@ -202,7 +218,7 @@ Status write_generation(Files& files, const std::string& directory, std::string_
     return synced;
   }
   prune(files, directory, kOldPrefix, static_cast<std::size_t>(std::max(keep, 1)));
-  return Done{};
+  return text.contains(kSecretMark) ? hide_new_secrets(files, directory, text) : Done{};
 }
 
 std::optional<Loaded> load_copy(Files& files, const std::string& directory,

@@ -7,13 +7,11 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/base/secrets.h"
 #include "core/cib/document.h"
 #include "core/hosts/procedure.h"
 
 namespace mainstay::cli {
-
-/// Stands in the configuration for the value.
-inline constexpr const char* kSecretMark = "lrm://";
 
 /// The file with this ending has the digest of the value. Pacemaker's tools look for it.
 inline constexpr const char* kSecretDigestEnding = ".sign";

@@ -83,7 +83,8 @@ ROOMS = {
 LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", *COMMAND,
                       "core/forecast/", "core/healing/", "core/history/", "core/operations/",
-                      "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/transition/scheduler.cpp", "core/config_yaml/"),
+                      "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/transition/scheduler.cpp", "core/config_yaml/",
+                      "core/cib_store/former_secrets.cpp"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
     r"boost/asio.*": ("core/os/linux/", "core/executor/host/", "core/daemon/", "core/ipc/", "core/metrics/connection.cpp",
                       "core/http/client.cpp", "core/api/", *COMMAND, "core/remote/", "plugins/"),
@@ -109,7 +110,7 @@ MAY_READ_NVPAIRS = (
     "core/cib/", "core/cib_edit/", "core/config_yaml/", "core/report/config/",
     "core/forecast/xml_edits.h", "core/crm_tools/injections.cpp",  # They edit a copy for a simulation.
     "core/fencing/watchdog_record.cpp",  # It has a set of its own.
-    "core/hosts/secrets.cpp")  # It replaces every placeholder.
+    "core/hosts/secrets.cpp", "core/cib_store/former_secrets.cpp")  # They handle every placeholder.
 MAY_EVALUATE_SETS = ("core/cib/", "core/scheduler/read/")
 REPLICATED_SETTINGS = "core/controller/replica/replicated_cib.h"
 
@@ -140,8 +141,9 @@ BANNED = [
     ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(",
      # An agent host is small, and posix_spawn can neither detach a service nor set a parent-death signal.
      # mainstay-metrics is small before its queries, and an exec would double the time of a load balancer's check.
+     # mainstay-session is small, and its child keeps the privileges that it drops.
      ("core/agent/mainstay_agent_program.h", "core/agent/mainstay_agent_service.h", "core/remote/container_init.cpp",
-      "core/metrics/main.cpp", "core/metrics/connection.cpp", "tests/")),
+      "core/metrics/main.cpp", "core/metrics/connection.cpp", "core/api/session/account_watch.cpp", "tests/")),
     ("another way to start a process: start_child()", r"\bposix_spawnp?\b", ("core/base/child_process.cpp", "tests/")),
     ("another parser of numbers: core/base/number.h", r"\bfrom_chars\b",
      # The installed headers must stand alone. The other files are those of 0.1.0.

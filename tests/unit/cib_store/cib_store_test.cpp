@@ -80,6 +80,26 @@ TEST_F(CibStore, StartsEmptyWithoutAnyFile) {
   EXPECT_THAT(loaded->notices, IsEmpty());
 }
 
+TEST_F(CibStore, RemovesAValueFromTheCheckpointsWhenItBecomesASecret) {
+  for (const std::string value : {"hunter1", "hunter2", "lrm://"}) {
+    const auto document = cib::Document::parse(
+        R"(<cib epoch="1"><configuration><resources><primitive id="A" class="lsb" type="a">)"
+        R"(<instance_attributes id="set"><nvpair id="user" name="user" value="admin"/>)"
+        R"(<nvpair id="pw" name="password" value=")" +
+            value + R"("/></instance_attributes></primitive></resources></configuration></cib>)",
+        "test");
+    ASSERT_TRUE(write_generation(system_files(), directory_,
+                                 document->configuration_text() + "<!-- a note -->\n", 10));
+  }
+  for (const auto& file : fs::directory_iterator(directory_)) {
+    EXPECT_THAT(content(file.path().filename()), testing::Not(HasSubstr("hunter")));
+  }
+  EXPECT_THAT(content("cib-1.xml"), HasSubstr("</cib>\n<!-- a note -->\n"));
+  const auto first = load_generation(system_files(), path("cib-1.xml"));
+  ASSERT_TRUE(first) << first.error().context;
+  EXPECT_THAT(first->document.text(), HasSubstr("admin"));
+}
+
 TEST_F(CibStore, GivesBackTheNewestGeneration) {
   write(1);
   write(2);
