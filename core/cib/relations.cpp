@@ -9,6 +9,7 @@
 
 #include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
+#include "core/model/constraints.h"
 
 namespace mainstay::cib {
 
@@ -19,7 +20,8 @@ std::set<std::string_view> constrained_ids(const pugi::xml_node& configuration) 
   std::set<std::string_view> ids;
   for (const pugi::xml_node& constraint : configuration.child("constraints").children()) {
     if (constraint.name() != std::string_view("rsc_order") &&
-        constraint.name() != std::string_view("rsc_colocation")) {
+        constraint.name() != std::string_view("rsc_colocation") &&
+        constraint.name() != std::string_view("rsc_ticket")) {
       continue;
     }
     for (const char* name : {"first", "then", "rsc", "with-rsc"}) {
@@ -77,6 +79,8 @@ Relations::Relations(const Document& document) {
       add_constraint(constraint, "first", "then", edges_);
     } else if (constraint.name() == std::string_view("rsc_colocation")) {
       add_constraint(constraint, "with-rsc", "rsc", colocations_);
+    } else if (constraint.name() == std::string_view("rsc_ticket")) {
+      add_ticket(constraint);
     }
   }
   find_components();
@@ -99,6 +103,9 @@ void Relations::contain(const Span& whole, const Span& member) {
 
 void Relations::add_primitive(const pugi::xml_node& primitive) {
   const std::string_view id = value_of(primitive, "id");
+  if (value_of(primitive, "type") == model::kBoothAgent) {
+    booths_.emplace_back(id);
+  }
   if (primitive.attribute("template") &&
       spans_.contains(std::string(value_of(primitive, "template")))) {
     contain(span_of(value_of(primitive, "template"), true), span_of(id));
@@ -137,6 +144,20 @@ void Relations::add_collective(const pugi::xml_node& collective) {
       order(*previous, member);
     }
     previous = member;
+  }
+}
+
+/// See scheduler::order_after_booth().
+void Relations::add_ticket(const pugi::xml_node& constraint) {
+  for (const std::string& booth : booths_) {
+    if (constraint.attribute("rsc")) {
+      order(span_of(booth), span_of(value_of(constraint, "rsc")));
+    }
+    for (const pugi::xml_node& set : constraint.children("resource_set")) {
+      for (const pugi::xml_node& reference : set.children("resource_ref")) {
+        order(span_of(booth), span_of(value_of(reference, "id")));
+      }
+    }
   }
 }
 

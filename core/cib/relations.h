@@ -60,10 +60,12 @@ class Relations {
   void add_collective(const pugi::xml_node& collective);
   void add_constraint(const pugi::xml_node& constraint, const char* first, const char* then,
                       Edges& edges);
+  void add_ticket(const pugi::xml_node& constraint);
   void find_components();
 
   std::unordered_map<std::string, Span> spans_;
   std::vector<std::string> bundles_;
+  std::vector<std::string> booths_;
   Edges edges_;
   Edges colocations_;
   std::vector<std::size_t> components_;                     ///< by vertex

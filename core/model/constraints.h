@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -66,6 +67,9 @@ struct OrderSetConstraint {
   bool symmetrical = true;
   std::vector<OrderSet> sets;
 };
+
+/// The type of the resource that renews and revokes the tickets of a site.
+inline constexpr std::string_view kBoothAgent = "booth-site";
 
 struct Ticket {
   std::string id;

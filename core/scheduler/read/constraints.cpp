@@ -153,6 +153,7 @@ void read_constraints(Reading& reading) {
       read_ticket_constraint(reading, xml);
     }
   }
+  order_after_booth(reading.state);
 }
 
 }  // namespace mainstay::scheduler

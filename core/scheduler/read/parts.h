@@ -102,6 +102,9 @@ void read_histories(Reading& reading);
 void count_failures(Reading& reading);
 void apply_node_health(Reading& reading);
 void read_constraints(Reading& reading);
+/// If Booth stops, nothing revokes the tickets of this site, and another site acquires them. So a
+/// resource that needs a ticket stops with Booth, unless the configuration orders the two itself.
+void order_after_booth(model::ClusterState& state);
 /// One rsc_location.
 void read_location(Reading& reading, pugi::xml_node xml);
 /// One rsc_order.

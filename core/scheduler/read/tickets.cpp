@@ -5,6 +5,10 @@
 #include "core/scheduler/read/tickets.h"
 
 #include <algorithm>
+#include <map>
+#include <ranges>
+#include <set>
+#include <utility>
 
 #include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/parts.h"
@@ -105,6 +109,39 @@ void read_ticket_constraint(Reading& reading, pugi::xml_node xml) {
         one.loss_policy = OnFail::demote;
       }
       reading.state.ticket_constraints.push_back(one);
+    }
+  }
+}
+
+void order_after_booth(ClusterState& state) {
+  const auto top_of = [&state](int resource) { return state.top_of(resource); };
+  std::map<int, int> booths;  // by their outermost resources
+  for (int at = 0; !state.ticket_constraints.empty() && std::cmp_less(at, state.resources.size());
+       ++at) {
+    if (state.resource(at).agent.type == model::kBoothAgent && !state.resource(at).removed) {
+      const int top = top_of(at);
+      booths[top] = state.resource(top).variant == model::Variant::clone ? top : at;
+    }
+  }
+  std::set<int> ordered;
+  ordered.insert_range(booths | std::views::keys);
+  for (const model::OrderingConstraint& each : state.orderings) {
+    if (const auto* order = std::get_if<model::OrderConstraint>(&each);
+        order != nullptr && booths.contains(top_of(order->first))) {
+      ordered.insert(order->then);
+    }
+  }
+  for (const TicketConstraint& needs : state.ticket_constraints) {
+    if (needs.loss_policy == OnFail::ignore || ordered.contains(needs.resource) ||
+        ordered.contains(top_of(needs.resource))) {
+      continue;
+    }
+    for (const int booth : booths | std::views::values) {
+      state.orderings.emplace_back(model::OrderConstraint{
+          .id = needs.id,
+          .first = booth,
+          .then = needs.resource,
+          .then_task = needs.loss_policy == OnFail::demote ? "promote" : "start"});
     }
   }
 }

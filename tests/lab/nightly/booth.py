@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Two sites and an arbitrator with Debian's Booth: a service runs where its ticket is, and goes to the other site when one is lost."""
 
-import re
 import shutil
 
 import pytest
@@ -35,8 +34,6 @@ def set_up(admin):
         admin.type(host, f"mainstay booth create ip {address} --wait", expect="'booth-booth-service' is running")
         admin.type(host, "mainstay resource create Shop ocf:heartbeat:Dummy --disabled")
         admin.type(host, "mainstay constraint ticket add shop Shop && mainstay resource enable Shop")
-        advice = admin.type(host, "mainstay status", expect="would keep running at this site if Booth stopped").out
-        admin.type(host, re.search("mainstay constraint order .*", advice).group())
         admin.type(host, "mainstay status", reject="WARNINGS")
 
 
