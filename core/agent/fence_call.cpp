@@ -208,9 +208,8 @@ std::optional<ActionResult> result_without_agent(const AgentCall& call, const Ag
 
 /// Without kExpectsOffMeta, the only question is whether the device can fence the target.
 ActionResult result_of_status(const AgentCall& call, bool is_off) {
-  return is_off || !call.meta.contains(kExpectsOffMeta)
-             ? ActionResult::ok()
-             : ActionResult::failed("the node is powered on");
+  return is_off || !call.meta.contains(kExpectsOffMeta) ? ActionResult::ok()
+                                                        : ActionResult::failed(kIsPoweredOn);
 }
 
 }  // namespace mainstay::agent

@@ -22,5 +22,7 @@ inline constexpr const char* kCompletesRebootMeta = "fence_completes_reboot";
 inline constexpr const char* kMustRestartMeta = "fence_must_restart";
 /// Set on a "status" that succeeds only if the target is off.
 inline constexpr const char* kExpectsOffMeta = "fence_expects_off";
+/// The exit reason of that action if the device has answered.
+inline constexpr const char* kIsPoweredOn = "the node is powered on";
 
 }  // namespace mainstay::agent

@@ -13,5 +13,5 @@ file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp CONTENT "${t
 
 mainstay_library(agent_kit
   SOURCES agent_verdict.cpp checks.cpp conformance_run.cpp description.cpp metadata_rules.cpp project.cpp stop_audit.cpp test_environment.cpp
-          test_host.cpp unit_activation.cpp verdict.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
+          test_host.cpp verdict.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
   DEPENDS mainstay_client)

@@ -3,7 +3,7 @@ find_package(CLI11 REQUIRED)
 mainstay_library(base
   SOURCES audit.cpp child_process.cpp command_line.cpp error.cpp files.cpp format.cpp json.cpp libexec.cpp log.cpp log_line.cpp
           log_outlet.cpp memory.cpp nearest_word.cpp own_program.cpp printable.cpp process.cpp read_file.cpp secrets.cpp
-          harmless_values.cpp script_traits.cpp text.cpp time.cpp utf8.cpp words.cpp
+          harmless_values.cpp script_traits.cpp text.cpp time.cpp unit_names.cpp utf8.cpp words.cpp
           system_files.cpp write_file.cpp xml_escape.cpp)
 target_link_libraries(mainstay_base PUBLIC nlohmann_json::nlohmann_json Boost::headers)
 # Alone, so that a plugin that only handles text does not carry the rest of the unit.

@@ -60,19 +60,71 @@ inline constexpr std::array kPostgresqlPrograms = {"/usr/lib/postgresql/{}/bin",
 inline constexpr const char* kPostgresqlConfigurations = "/etc/postgresql";
 inline constexpr const char* kPostgresqlLogs = "/var/log/postgresql";
 
+/// mainstay-pacemaker-compat has this program. Its pacemaker.service runs mainstayd.
+inline constexpr const char* kPacemakerUnitOfCompat = "/usr/libexec/pacemaker/pacemaker-unit";
+
+/// Prefixes of the units without which a host cannot boot, be reached or join its cluster.
+inline constexpr auto kUnitsOfTheHost = std::to_array<std::string_view>({"auditd.",
+                                                                         "chrony.",
+                                                                         "chronyd.",
+                                                                         "corosync.",
+                                                                         "corosync-qdevice.",
+                                                                         "cron.",
+                                                                         "crond.",
+                                                                         "dbus.",
+                                                                         "dbus-",
+                                                                         "default.",
+                                                                         "firewalld.",
+                                                                         "getty@",
+                                                                         "iscsid.",
+                                                                         "mainstayd.",
+                                                                         "mainstay-",
+                                                                         "multi-user.",
+                                                                         "multipathd.",
+                                                                         "network.",
+                                                                         "network-",
+                                                                         "networking.",
+                                                                         "NetworkManager",
+                                                                         "nftables.",
+                                                                         "ntp.",
+                                                                         "ntpd.",
+                                                                         "ntpsec.",
+                                                                         "open-iscsi.",
+                                                                         "pacemaker",
+                                                                         "pcsd.",
+                                                                         "polkit.",
+                                                                         "rpcbind.",
+                                                                         "rsyslog.",
+                                                                         "sbd.",
+                                                                         "serial-getty@",
+                                                                         "ssh.",
+                                                                         "sshd.",
+                                                                         "sssd.",
+                                                                         "systemd-fsck",
+                                                                         "systemd-journald.",
+                                                                         "systemd-logind.",
+                                                                         "systemd-networkd",
+                                                                         "systemd-resolved.",
+                                                                         "systemd-timesyncd.",
+                                                                         "systemd-udevd."});
+
 struct UnitOfAgent {
   std::string_view agent;
   const char* unit;
+  /// The unit runs the resource's own instance if this parameter is not set, or has a value of the
+  /// list. Null: that is unknown.
+  const char* parameter = nullptr;
+  std::array<std::string_view, 2> values = {};
 };
 
 /// The units that start the same daemon as an OCF agent.
 inline constexpr auto kUnitsOfAgents = std::to_array<UnitOfAgent>({
-    {"apache", "apache2"},
-    {"apache", "httpd"},
-    {"nginx", "nginx"},
-    {"mysql", "mariadb"},
-    {"mysql", "mysqld"},
-    {"galera", "mariadb"},
+    {"apache", "apache2", "configfile", {"/etc/apache2/apache2.conf", "/etc/apache2/httpd.conf"}},
+    {"apache", "httpd", "configfile", {"/etc/httpd/conf/httpd.conf"}},
+    {"nginx", "nginx", "configfile", {"/etc/nginx/nginx.conf"}},
+    {"mysql", "mariadb", "datadir", {"/var/lib/mysql"}},
+    {"mysql", "mysqld", "datadir", {"/var/lib/mysql"}},
+    {"galera", "mariadb", "datadir", {"/var/lib/mysql"}},
     {"pgsql", "postgresql"},
     {"postgresql", "postgresql"},
     // The PostgreSQL project's RPMs have a unit for each major version.
@@ -82,9 +134,9 @@ inline constexpr auto kUnitsOfAgents = std::to_array<UnitOfAgent>({
     {"postgresql", "postgresql-18"},
     {"postgresql", "postgresql-19"},
     {"postgresql", "postgresql-20"},
-    {"redis", "redis-server"},
-    {"redis", "redis"},
-    {"nfsserver", "nfs-server"},
+    {"redis", "redis-server", "config", {kRedisConfigs[0], kRedisConfigs[1]}},
+    {"redis", "redis", "config", {kRedisConfigs[0], kRedisConfigs[1]}},
+    {"nfsserver", "nfs-server", ""},
     {"drbd", "drbd"},
 });
 

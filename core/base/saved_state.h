@@ -22,7 +22,8 @@ struct RestartState {
         last_feed(run_dir + "/had-quorum"),
         started(run_dir + "/started"),
         processes(run_dir + "/processes"),
-        actions(run_dir + "/actions") {}
+        actions(run_dir + "/actions"),
+        start_by_hand(run_dir + "/start-by-hand") {}
 
   std::string record;     ///< transient attributes and fenced nodes; see controller::RestartRecord
   std::string last_feed;  ///< of the watchdog, with quorum; other nodes count on its deadline
@@ -30,6 +31,7 @@ struct RestartState {
   std::string started;    ///< the evidence that it may be active, and its start parameters
   std::string processes;  ///< the daemons that its script has started
   std::string actions;    ///< the action that runs; a symbolic link, which takes one system call
+  std::string start_by_hand;  ///< an empty file that lifts the guard of its unit
 };
 
 /// One file of the RestartState. Only one process may write it.
@@ -77,6 +79,8 @@ struct RebootState {
   static constexpr const char* kSecretsDirectory = "/var/lib/pacemaker/lrm/secrets";
   static constexpr const char* kRemoteKey =
       "/etc/mainstay/remote.key";  ///< of a remote or guest node
+  /// Not in /var, which may be unmounted while systemd runs its generators.
+  static constexpr const char* kGuardedUnits = "/etc/mainstay/guarded-units";
   static constexpr const char* kCorosyncConf = "/etc/corosync/corosync.conf";
 };
 

@@ -208,6 +208,10 @@ constexpr auto kOptions = std::to_array<Option>({
     {kResource, "globally-unique", Kind::boolean, "false", kScheduler,
      "For clones: whether each instance performs a distinct function. If false, the instances are "
      "interchangeable"},
+    {kResource, "guard-unit", Kind::boolean, "true", kController,
+     "Whether the resource's systemd unit can start only on a node where the cluster has started "
+     "the resource, or does not manage it",
+     "", "0.6"},
     {kResource, "health-check-url", Kind::text, "", kAgents,
      "A check that must pass in addition to the agent's start and recurring monitor: "
      "tcp://ADDRESS:PORT or http://ADDRESS[:PORT][/PATH]. ADDRESS is an IP address or localhost. A "

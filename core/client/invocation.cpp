@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/duration.h"
+#include "core/client/outcome.h"
 #include "core/client/planned.h"
 #include "core/client/remote_session.h"
 #include "core/forecast/places.h"
@@ -28,27 +29,21 @@ std::optional<Duration> wait_timeout(const Invocation& invocation) {
                               std::chrono::seconds(1), std::chrono::hours(24));
 }
 
-int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build,
-            const std::function<Strings()>& slow_warnings) {
-  const auto add_slow_warnings = [&](CibChange& to) {
-    std::ranges::copy(slow_warnings ? slow_warnings() : Strings(), std::back_inserter(to.warnings));
-  };
+int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build) {
   auto [end, change] = apply_as_agreed(invocation, read, [&](const Snapshot& at) {
     auto built = build(at);
     if (built) {
+      built->warnings.append_range(forecast::switchover_losses(built->edits, at));
       const Status accepted = forecast::accept_if_forced(
           *built, at.cib, forecast::promoted_by(built->edits, at), invocation.force);
       built = accepted ? std::move(built) : within("nothing was changed", accepted.error());
     }
-    if (built && is_only_planned(invocation)) {
-      add_slow_warnings(*built);
-    }
+
     return built;
   });
   if (end) {
     return *end;
   }
-  add_slow_warnings(change);
   for (const std::string& warning : change.warnings) {
     print_warning(warning);
   }
@@ -68,17 +63,33 @@ int await_outcome(const Invocation& invocation,
   if (!limit) {
     return kDone;
   }
-  const auto idle = invocation.cib().await_idle(limit);
-  if (idle && !idle->empty()) {
-    print_notice(*idle);
+  std::string blocked;
+  Strings sentences;
+  Awaited awaited{.started = {},
+                  .load_when_idle = [&](Duration left) -> Result<Snapshot> {
+                    const auto idle = invocation.cib().await_idle(left);
+                    blocked = idle.value_or("");
+                    return idle ? invocation.cib().load() : idle.error();
+                  },
+                  .judge =
+                      [&](const Snapshot& at, const model::ClusterState& state) {
+                        auto result = forecast::outcomes(at.cib, state, expected);
+                        sentences = result.value_or({});
+                        return result ? Status(Done{}) : result.error();
+                      }};
+  for (const cib_edit::Expectation& each : expected) {
+    if (each.kind == cib_edit::Expectation::Kind::runs) {
+      awaited.started.insert(each.resource);
+    }
   }
-  const auto after = idle ? invocation.cib().load() : idle.error();
-  const auto sentences =
-      after ? forecast::outcomes(after->cib, after->now, expected) : after.error();
-  if (!sentences) {
-    return print_error(sentences.error());
+  const Status reached = await_lasting_outcome(invocation, *limit, awaited);
+  if (!blocked.empty()) {
+    print_notice(blocked);
   }
-  std::ranges::for_each(*sentences, print_notice);
+  if (!reached) {
+    return print_error(reached.error());
+  }
+  std::ranges::for_each(sentences, print_notice);
   return kDone;
 }
 

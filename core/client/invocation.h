@@ -42,10 +42,8 @@ struct Invocation : CommandArgs {
 int run_program(const Strings& args);
 
 /// Applies the change that `build` makes (see CibAccess::change), then prints its warnings and
-/// messages. Waits for the cluster if --wait was given. Returns the exit code. The change does not
-/// wait for `slow_warnings`, but a plan does.
-int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build,
-            const std::function<Strings()>& slow_warnings = nullptr);
+/// messages. Waits for the cluster if --wait was given. Returns the exit code.
+int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build);
 
 /// With --wait, waits until the cluster is idle and prints the states of the resources. Returns
 /// kFailed if they are not as expected.

@@ -24,11 +24,11 @@ int export_config(const Invocation& invocation) {
   if (!at) {
     return print_error(at.error());
   }
-  const auto exported = config_yaml::export_configuration(at->cib,
-                                                          invocation.has("with-state")
-                                                              ? config_yaml::View::with_state
-                                                              : config_yaml::View::configuration,
-                                                          at->is_partial ? user_name() : "");
+  const auto exported = config_yaml::export_configuration(
+      at->cib,
+      invocation.has("with-state") ? config_yaml::View::with_state
+                                   : config_yaml::View::configuration,
+      at->is_partial ? user_name() : "", invocation.has("show-values"));
   print(invocation.has("json") ? config_yaml::json_text(exported.document)
                                : config_yaml::yaml_text(exported));
   std::fflush(stdout);
@@ -162,6 +162,9 @@ constexpr auto kApplyOptions = std::to_array<OptionSpec>({
 constexpr auto kExportOptions = std::to_array<OptionSpec>({
     {"--with-state",
      "Also export all nodes and the run-time state, such as standby, bans and target-role",
+     OptionSpec::Kind::flag},
+    {"--show-values",
+     "Also export the parameters that are not known to be harmless, except for known secrets",
      OptionSpec::Kind::flag},
     kJson,
 });

@@ -5,7 +5,6 @@
 #include <pugixml.hpp>
 
 #include "core/agent_kit/agent_verdict.h"
-#include "core/agent_kit/unit_activation.h"
 #include "core/base/format.h"
 #include "core/base/process.h"
 #include "core/base/write_file.h"
@@ -337,9 +336,7 @@ int verify(const Invocation& invocation) {
   }
   if (invocation.args.empty() && !invocation.cib().is_file()) {
     // These concern this host and not the configuration, so they do not change the exit code.
-    for (const std::string& warning : unit_activation_warnings(snapshot->cib)) {
-      report::add_advice(verdict, "systemd", warning);
-    }
+
     for (const std::string& hazard : node_hazards(snapshot->cib)) {
       report::add_hazard(verdict, hazard);
     }

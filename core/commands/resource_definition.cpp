@@ -7,7 +7,6 @@
 #include <pugixml.hpp>
 
 #include "core/agent_kit/agent_verdict.h"
-#include "core/agent_kit/unit_activation.h"
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/assignments.h"
@@ -97,7 +96,6 @@ int create_resource(const Invocation& invocation) {
   }
   const auto host =
       name ? start_validation_host(invocation, *name, arguments->parameters) : nullptr;
-  UnitActivation unit(name && !invocation.cib().is_file() ? *name : model::AgentName());
   const auto snapshot = invocation.cib().load();
   if (!snapshot || !name) {
     return print_error(snapshot ? name.error() : snapshot.error());
@@ -117,8 +115,7 @@ int create_resource(const Invocation& invocation) {
     return cib_edit::create_resource(at.cib, *arguments, *name, *info);
   };
   return execute(invocation, *snapshot,
-                 validated(invocation, arguments->id, *info, create, host.get()),
-                 [&] { return unit.warnings(snapshot->cib); });
+                 validated(invocation, arguments->id, *info, create, host.get()));
 }
 
 bool is_true(const Options& meta, const char* name) {

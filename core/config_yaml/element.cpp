@@ -6,6 +6,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/harmless_values.h"
 #include "core/base/secrets.h"
 #include "core/cib/print.h"
 
@@ -237,7 +238,19 @@ bool is_secret(const Element& element, std::string_view attribute) {
   const std::string& value = element.get(attribute);
   return element.has_external_secret || value == kHiddenSecret || value == kCibSecretValue ||
          (!value.empty() && holds_secret(element.get("name"), value)) ||
-         (element.is("recipient") && value.contains("://"));
+         (element.is("recipient") && value.contains("://")) ||
+         (element.is_for_agent &&
+          !is_harmless(attribute == "value" ? std::string_view(element.get("name")) : attribute,
+                       value));
+}
+
+void mark_values_for_agents(Element& root) {
+  for (Element& child : root.children) {
+    if (child.kind != nullptr && !child.is("node")) {
+      child.is_for_agent = root.is("instance_attributes") || child.kind->shorthand != "value";
+      mark_values_for_agents(child);
+    }
+  }
 }
 
 std::vector<std::string> remote_node_names(const Element& root) {

@@ -34,6 +34,8 @@ struct Element {
   std::vector<Element> children = {};
   std::string xml = {};  ///< the whole element, if it has no kind
 
+  bool is_for_agent = false;  ///< see mark_values_for_agents()
+
   // Set for the elements of a CIB.
   Ownership ownership = Ownership::file;
   std::string_view run_time_attribute = {};
@@ -104,5 +106,8 @@ std::string fingerprint(const Element& element);
 
 /// Whether the attribute's value must not be shown.
 bool is_secret(const Element& element, std::string_view attribute);
+/// Its parameters then count as secrets unless they are known to be harmless, as in reports and
+/// logs.
+void mark_values_for_agents(Element& root);
 
 }  // namespace mainstay::config_yaml

@@ -184,9 +184,12 @@ Value value_of(const Element& element, View view) {
   return map;
 }
 
-Export export_configuration(const cib::Document& cib, View view,
-                            const std::string& restricted_user) {
-  const Element root = configuration_of(cib);
+Export export_configuration(const cib::Document& cib, View view, const std::string& restricted_user,
+                            bool shows_values) {
+  Element root = configuration_of(cib);
+  if (!shows_values) {
+    mark_values_for_agents(root);
+  }
   Export result{.document = value_of(root, view), .omitted_state = {}, .warnings = {}};
   std::erase_if(result.document.items, [](const Value& section) { return section.items.empty(); });
   for (Value& section : result.document.items) {

@@ -24,9 +24,9 @@ struct Export {
 };
 
 /// Applying the result to `cib` changes nothing. `restricted_user` is set if `cib` is only the
-/// part that this user may read.
+/// part that this user may read. With `shows_values`, only the known secrets become references.
 Export export_configuration(const cib::Document& cib, View view,
-                            const std::string& restricted_user = {});
+                            const std::string& restricted_user = {}, bool shows_values = false);
 
 /// The file. It repeats the warnings as comments.
 std::string yaml_text(const Export& exported);

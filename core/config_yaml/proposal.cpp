@@ -46,7 +46,6 @@ void list_primitives(const Element& target, Proposal& proposal, Problems& proble
       proposal.redefined[element.id()] = element.line;
       if (element.before == nullptr) {
         proposal.created.push_back(element.id());
-        proposal.new_agents.insert(element.agent());
       }
     }
   });
@@ -73,7 +72,7 @@ void refuse_removals(const ConfigFile& file, const Differences& differences, Pro
 Result<Proposal> propose(const cib::Document& cib, const ConfigFile& file,
                          const AgentLookup& lookup, const ProposalOptions& options) {
   Problems problems(file.name, options.force);
-  const Element current = configuration_of(cib);
+  Element current = configuration_of(cib);
   Element target = file.root;
   add_agent_defaults(target, current, lookup);
   merge(target, current, problems);
@@ -102,6 +101,8 @@ Result<Proposal> propose(const cib::Document& cib, const ConfigFile& file,
   if (problems.has_errors()) {
     return problems.failure();
   }
+  mark_values_for_agents(current);
+  mark_values_for_agents(target);
   proposal.differences = differences_of(target);
   proposal.change.warnings = problems.warnings();
   return proposal;

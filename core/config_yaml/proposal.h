@@ -25,9 +25,8 @@ struct ProposalOptions {
 struct Proposal {
   cib_edit::CibChange change = {};  ///< has no edits if the CIB matches the file
   Differences differences = {};
-  cib::Document result = {};                   ///< the changed CIB, if there are edits
-  std::set<model::AgentName> new_agents = {};  ///< of the created primitives
-  Strings lost_state = {};                     ///< see lost_state()
+  cib::Document result = {};  ///< the changed CIB, if there are edits
+  Strings lost_state = {};    ///< see lost_state()
   // The IDs of primitives.
   Strings created = {};
   Strings deleted = {};

@@ -15,8 +15,9 @@ mainstay_library(controller
     clients/clients.cpp clients/data_recorder.cpp clients/fencing_requests.cpp clients/record_keeper.cpp
     transition/action_budget.cpp transition/former_relations.cpp transition/owed_notifications.cpp transition/scheduler.cpp
     transition/transition.cpp transition/transitions.cpp
-    fencing/fencing_coordinator.cpp fencing/latecomers.cpp
+    fencing/device_checks.cpp fencing/fencing_coordinator.cpp fencing/latecomers.cpp
     remote/remote_deadlines.cpp remote/remote_policy.cpp remote/remote_sessions.cpp remote/remote_supervisor.cpp
+    remote/unit_guards.cpp
     dc/action_deadlines.cpp dc/announcements.cpp dc/background_plan.cpp dc/dampening_timers.cpp dc/decision_log.cpp
     dc/designated_controller.cpp dc/expected_losses.cpp dc/missing_daemons.cpp dc/outages.cpp dc/plan_input.cpp dc/setback_review.cpp dc/start_retries.cpp
     departure/departure.cpp departure/watchdog_notice.cpp

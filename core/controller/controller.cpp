@@ -61,6 +61,10 @@ const cib::Document& Controller::cib() const {
 void Controller::explain_with(Explainer explain) {
   state_->dc_.explain_with(explain);
 }
+void Controller::set_starts_at_boot(bool starts) {
+  state_->fencer_.set_starts_at_boot(starts);
+}
+
 void Controller::plan_in_background(std::size_t above_elements) {
   state_->dc_.plan_in_background(above_elements);
 }
@@ -222,6 +226,7 @@ void Controller::State::fire(std::uint64_t timer) {
     case Timer::silent_host:
     case Timer::fence_delay:
     case Timer::fence_deadline:
+    case Timer::device_check:
     case Timer::dampening:
     case Timer::answer_deadline:
     case Timer::setbacks:
@@ -297,6 +302,8 @@ void Controller::State::disconnect(const Disconnected& event) {
 void Controller::State::finish(const model::ActionOutcome& outcome) {
   if (outcome.call_id < FencingCoordinator::kFirstCall) {
     local_actions_.finished(outcome);
+  } else if (outcome.call_id >= DeviceChecks::kFirstCall) {
+    device_checks_.finished(outcome);
   } else if (auto ended = fencer_.agent_finished(outcome); ended && node_.is<InCluster>()) {
     node_.send(std::move(*ended));
   }
@@ -329,6 +336,7 @@ void Controller::State::settle() {
     if (node_.is<InCluster>() && node_.synced() && !departure_.has_departed()) {
       fencer_.advance();
     }
+    device_checks_.advance();
     if (node_.is_dc()) {
       const QuorumInfo quorum_info = authority_.expected_quorum_info();
       dc_.lead(quorum_info, authority_.silent_hosts(), node_.is<LocalShutdown>());
@@ -339,6 +347,7 @@ void Controller::State::settle() {
       node_.emit(local_.changed(instance, node_.now().steady));
     }
     data_.advance();
+    unit_guards_.advance();
     recorder_.save();
     storage_.review_lagging();
     clients_.answer_stored(storage_);

@@ -61,6 +61,8 @@ class Controller {
   void explain_with(Explainer explain);
   /// From now on, a CIB with more elements is scheduled by ComputePlan effects.
   void plan_in_background(std::size_t above_elements);
+  /// If the cluster does not start at boot, a reboot cannot recover the only node.
+  void set_starts_at_boot(bool starts);
 
   /// The whole behaviour. Effects are to be performed in their order. Equal histories give equal
   /// effects.

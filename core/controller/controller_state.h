@@ -11,11 +11,13 @@
 #include "core/controller/clients/record_keeper.h"
 #include "core/controller/context/inbox.h"
 #include "core/controller/controller.h"
+#include "core/controller/fencing/device_checks.h"
 #include "core/controller/handlers/change_handler.h"
 #include "core/controller/handlers/fencing_handler.h"
 #include "core/controller/handlers/remote_handler.h"
 #include "core/controller/quorum/silent_members.h"
 #include "core/controller/remote/remote_supervisor.h"
+#include "core/controller/remote/unit_guards.h"
 
 namespace mainstay::controller {
 
@@ -74,7 +76,9 @@ class Controller::State {
   FencingRequests fencing_requests_{node_, clients_};
   RecordKeeper records_{node_, clients_, recorder_};
   DataRecorder data_{node_, local_, records_};
+  UnitGuards unit_guards_{node_, sessions_};
   FencingCoordinator fencer_{node_};
+  DeviceChecks device_checks_{node_};
   RemoteSessions sessions_;
   RemoteDeadlines deadlines_{node_};
   RemoteSupervisor remotes_{node_,
@@ -84,8 +88,8 @@ class Controller::State {
   Departure departure_;
   Join join_;
   LocalActions local_actions_;
-  AttributeHandler attribute_handler_{node_,
-                                      {replica_, attributes_, clients_, data_, sessions_, dc_}};
+  AttributeHandler attribute_handler_{
+      node_, {replica_, attributes_, clients_, data_, device_checks_, sessions_, dc_}};
   ActionHandler action_handler_{
       node_, {replica_, history_, migrations_, sessions_, dc_, local_actions_, attribute_handler_}};
   ChangeHandler change_handler_{

@@ -291,6 +291,8 @@ class Choice {
       if (in_topology && !is_for_target(it)) {
         why.push_back(it.id +
                       " is in the node's fencing topology, but is configured only for other nodes");
+      } else if (it.is_distrusted) {
+        why.push_back(it.id + " has reported the node as off while it was running");
       } else if (in_topology || (config_.levels.empty() && is_for_target(it))) {
         why.push_back("no other online node is allowed to run " + it.id);
       }
@@ -325,6 +327,16 @@ bool proves_target_off(const Device& device, const FencingConfig& config) {
   };
   return device.kind == DeviceKind::agent && !device.unfences &&
          std::none_of(config.levels.begin(), config.levels.end(), shares_level);
+}
+
+bool is_worth_checking(const Device& device, const FencingConfig& config,
+                       const std::string& target) {
+  const auto names_it = [&](const Level& level) {
+    return std::ranges::contains(level.devices, device.id);
+  };
+  return proves_target_off(device, config) &&
+         (!query_of(device).empty() || can_fence(device, target)) &&
+         (config.levels.empty() || std::ranges::any_of(config.levels, names_it));
 }
 
 }  // namespace mainstay::fencing

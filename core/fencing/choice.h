@@ -43,4 +43,8 @@ Next next_power_on(const Fencing& reboot, const FencingConfig& config);
 /// the attempt's delay has no purpose.
 bool proves_target_off(const Device& device, const FencingConfig& config);
 
+/// Whether the device may be used against the target, and must then agree with the membership.
+bool is_worth_checking(const Device& device, const FencingConfig& config,
+                       const std::string& target);
+
 }  // namespace mainstay::fencing

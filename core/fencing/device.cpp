@@ -11,6 +11,7 @@
 #include "core/base/format.h"
 #include "core/base/number.h"
 #include "core/base/text.h"
+#include "core/cib/digest.h"
 #include "core/cib/duration.h"
 
 namespace mainstay::fencing {
@@ -91,6 +92,10 @@ Device as_on_node(Device device, const std::string& node) {
     device.parameters = own->second;
   }
   return device;
+}
+
+std::string distrust_of(const Device& device) {
+  return cib::parameters_digest(device.parameters, Duration{0}, Duration{0});
 }
 
 std::string query_of(const Device& device) {

@@ -38,8 +38,15 @@ struct Device {
   std::map<std::string, model::Values> parameters_by_node{};
   /// The target is online and may run it. It is not among the `places`.
   bool runs_on_target = false;
+  /// It has reported the target as off while that was answering. It then has no `places`.
+  bool is_distrusted = false;
   bool operator==(const Device&) const = default;
 };
+
+/// The name and the value of the transient attribute with which a node distrusts a device. Other
+/// parameters give another value, because they may name another machine.
+inline constexpr const char* kDistrustPrefix = "#distrusts-";
+std::string distrust_of(const Device& device);
 
 /// The device with the parameters that apply when `node` runs it.
 Device as_on_node(Device device, const std::string& node);

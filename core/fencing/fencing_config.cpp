@@ -68,7 +68,7 @@ std::vector<std::string> places_of(const ClusterState& state, int resource,
   const Resource& device = state.resource(resource);
   for (int node = 0; node < static_cast<int>(state.nodes.size()); ++node) {
     const model::NodeState& place = state.nodes[static_cast<std::size_t>(node)];
-    if (place.type != model::NodeType::member || (!place.online && places == Places::online) ||
+    if (place.type != model::NodeType::member || (!place.online && places != Places::all) ||
         place.name == target || !may_run(state, resource, node)) {
       continue;
     }
@@ -259,6 +259,23 @@ std::vector<std::string> nodes_without_watchdog(const cib::Document& document,
   return names;
 }
 
+std::vector<std::pair<std::string, std::string>> distrusted_devices(const ClusterState& state,
+                                                                    const cib::Document& document) {
+  std::vector<std::pair<std::string, std::string>> found;
+  for (const model::NodeState& node : state.nodes) {
+    const auto first = node.attributes.lower_bound(kDistrustPrefix);
+    if (first == node.attributes.end() || !first->first.starts_with(kDistrustPrefix)) {
+      continue;
+    }
+    for (const Device& device : config_of(document, state, node.name).devices) {
+      if (device.is_distrusted) {
+        found.emplace_back(device.id, node.name);
+      }
+    }
+  }
+  return found;
+}
+
 std::string listed_name(const cib::Document& document, const std::string& name) {
   if (!cib::lists_node(document, name)) {
     for (const pugi::xml_node& node : document.root().child("configuration").child("nodes")) {
@@ -279,7 +296,8 @@ void add_target_as_executor(FencingConfig& config, const std::string& target) {
 }
 
 Result<FencingConfig> read_fencing_config(const cib::Document& document, const std::string& target,
-                                          LocalTime now, const std::optional<Side>& side) {
+                                          LocalTime now, const std::optional<Side>& side,
+                                          Places places) {
   pugi::xml_document excerpt;
   const pugi::xml_node root = cib::has_more_elements(document, cib::kLargeCib)
                                   ? fencing_excerpt(document.root(), target, excerpt)
@@ -288,7 +306,7 @@ Result<FencingConfig> read_fencing_config(const cib::Document& document, const s
   if (!state) {
     return state.error();
   }
-  FencingConfig config = config_of(document, *state, target);
+  FencingConfig config = config_of(document, *state, target, places);
   config.race_delay = side ? race_delay(document, *state, *side, target) : std::nullopt;
   return config;
 }
@@ -296,6 +314,14 @@ Result<FencingConfig> read_fencing_config(const cib::Document& document, const s
 FencingConfig config_of(const cib::Document& document, const ClusterState& state,
                         const std::string& target, Places places) {
   std::vector<Device> devices = devices_of(state, target, places);
+  for (Device& device : devices) {
+    const auto distrust = cib::transient_attribute(document, target, kDistrustPrefix + device.id);
+    device.is_distrusted = distrust && *distrust == distrust_of(device);
+    if (device.is_distrusted && places != Places::for_queries) {
+      device.places.clear();
+      device.runs_on_target = false;
+    }
+  }
   if (auto watchdog = watchdog_of(document, state, target, places)) {
     devices.push_back(std::move(*watchdog));
   }

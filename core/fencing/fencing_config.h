@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/result.h"
@@ -50,17 +51,22 @@ const Device* watchdog_in(const FencingConfig& config);
 std::vector<std::string> nodes_without_watchdog(const cib::Document& document,
                                                 const model::ClusterState& state);
 
+/// The devices that are distrusted, each with its target.
+std::vector<std::pair<std::string, std::string>> distrusted_devices(
+    const model::ClusterState& state, const cib::Document& document);
+
 /// The node's name as the configuration spells it, or `name` if that is no node. Devices match
 /// names in any case, so the cluster must recognize its nodes in any case.
 std::string listed_name(const cib::Document& document, const std::string& name);
 
 /// Where devices may run: on nodes that are online, or on all, to see what a configuration is
-/// worth.
-enum class Places { online, all };
+/// worth. `for_queries` are the online nodes, also for a distrusted device.
+enum class Places { online, all, for_queries };
 
 /// The means against one target, which runs none of them itself. `side`: set in a fence race.
 Result<FencingConfig> read_fencing_config(const cib::Document& document, const std::string& target,
-                                          LocalTime now, const std::optional<Side>& side = {});
+                                          LocalTime now, const std::optional<Side>& side = {},
+                                          Places places = Places::online);
 /// `state`: as it was read from `document`.
 FencingConfig config_of(const cib::Document& document, const model::ClusterState& state,
                         const std::string& target, Places places = Places::online);

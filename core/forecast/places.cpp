@@ -85,22 +85,18 @@ std::string whereabouts_text(const Strings& nodes, bool promoted) {
                                    quoted_list(nodes));
 }
 
-Result<Strings> outcomes(const cib::Document& cib, LocalTime now,
+Result<Strings> outcomes(const cib::Document& cib, const model::ClusterState& state,
                          const std::vector<cib_edit::Expectation>& expected) {
-  const auto state = scheduler::read_cluster_state(cib.root(), now);
-  if (!state) {
-    return state.error();
-  }
   Strings met;
   Strings missed;
   for (const cib_edit::Expectation& each : expected) {
-    const Strings nodes = active_nodes(cib, *state, each.resource, each.promoted);
-    const bool is_whole = runs_whole(cib, *state, each.resource);
+    const Strings nodes = active_nodes(cib, state, each.resource, each.promoted);
+    const bool is_whole = runs_whole(cib, state, each.resource);
     const std::string sentence =
         formatted("resource '{}' {}", each.resource, whereabouts_text(nodes, each.promoted));
     if (is_met(each, nodes, is_whole)) {
       met.push_back(sentence);
-    } else if (is_held(cib, *state, each.resource)) {
+    } else if (is_held(cib, state, each.resource)) {
       missed.push_back(sentence +
                        ": it is unmanaged, in maintenance mode or stopped by stop-all-resources");
     } else {

@@ -20,8 +20,8 @@ Result<Strings> active_nodes(const cib::Document& cib, LocalTime now, const std:
 std::string whereabouts_text(const Strings& nodes, bool promoted = false);
 
 /// A sentence for each resource. Errors: Errc::conflict lists those that are not as expected, and
-/// the command that explains why. Maintenance and similar settings excuse them.
-Result<Strings> outcomes(const cib::Document& cib, LocalTime now,
+/// the command that explains why. `state` was read from `cib`.
+Result<Strings> outcomes(const cib::Document& cib, const model::ClusterState& state,
                          const std::vector<cib_edit::Expectation>& expected);
 
 }  // namespace mainstay::forecast

@@ -55,12 +55,17 @@ for_services() {
   fi
 }
 
+release_units() {
+  [ ! -e /etc/mainstay/guarded-units ] || { remove_durably /etc/mainstay/guarded-units && systemctl daemon-reload; }
+}
+
 # destroy [FILE]...
 destroy() {
   systemctl stop mainstayd 2>/dev/null
   systemctl stop corosync 2>/dev/null
   systemctl disable corosync-qdevice 2>/dev/null
   [ ! -e "$REMOTE_KEY" ] || { systemctl disable --now mainstay-remoted 2>/dev/null; remove_durably "$REMOTE_KEY"; }
+  release_units || return
   # corosync.conf is last, so that a node on which this fails still belongs to its cluster.
   remove_durably /var/lib/mainstay/cib/* /var/lib/corosync/ringid_* "$RECOVERY_SITES" &&
     remove_durably "$QDEVICE" /etc/corosync/corosync.conf "$@"
@@ -297,7 +302,7 @@ destroy_remote() {
     sleep 0.2
   done
   ! has_remote_unit || systemctl disable --now --quiet mainstay-remoted || return
-  remove_durably "$REMOTE_KEY"
+  release_units && remove_durably "$REMOTE_KEY"
 }
 
 verb=$1

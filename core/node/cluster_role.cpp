@@ -102,6 +102,9 @@ Status ClusterRole::start() {
 }
 
 void ClusterRole::on_beat() {
+  if (controller_) {
+    controller_->set_starts_at_boot(node_.host().manager.starts_at_boot());
+  }
   if (parts_.has_corosync) {
     node_.handle(controller::Tick{});
   } else if (awaits_corosync_conf_ && uses_corosync(system_.files, node_.settings().membership,
@@ -178,6 +181,7 @@ void ClusterRole::create_controller(const model::Node& self) {
     controller_->explain_with(history::withdrawal_reasons);
   }
   controller_->plan_in_background(tuning_.large_cib);
+  controller_->set_starts_at_boot(node_.host().manager.starts_at_boot());
   if (stored_.is_lost) {
     node_.handle(controller::StoreLost{});
   }
@@ -533,6 +537,9 @@ std::vector<std::string> ClusterRole::notices(const controller::ClusterInfo& inf
   }
   if (std::string versions = differing_versions(info); !versions.empty()) {
     notices.push_back(std::move(versions));
+  }
+  if (!node_.unit_guard().problem().empty()) {
+    notices.push_back(node_.unit_guard().problem());
   }
   append(notices_.about_agents(cib()));
   append(node_.executor().notices());

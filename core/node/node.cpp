@@ -76,6 +76,11 @@ struct Node::Performer {
     self.host_.system.loop.post(self.while_alive_(
         [&node = self] { node.handle(controller::StartedHere{node.executor_.started()}); }));
   }
+  void operator()(controller::GuardUnits& all) const {
+    if (self.host_.manager.is_systemd()) {
+      self.unit_guard_.guard(all.units);
+    }
+  }
   void operator()(controller::ArmTimer& arm) const { self.timers_.arm(arm); }
   void operator()(controller::CancelTimer& cancel) const { self.timers_.cancel(cancel.timer); }
   void operator()(controller::SaveRestartRecord& save) const {

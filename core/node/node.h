@@ -15,6 +15,7 @@
 #include "core/node/self_check.h"
 #include "core/node/settings.h"
 #include "core/node/timer_table.h"
+#include "core/node/unit_guard.h"
 #include "core/node/watchdog.h"
 #include "core/os/service_manager.h"
 
@@ -61,6 +62,7 @@ class Node {
   const Settings& settings() const { return settings_; }
   const executor::Executor& executor() const { return executor_; }
   const SelfCheck& self_check() const { return self_check_; }
+  const UnitGuard& unit_guard() const { return unit_guard_; }
   Holds& holds() { return holds_; }
   Watchdog& watchdog() { return watchdog_; }
   RestartRecordFile& restart_file() { return restart_file_; }
@@ -91,6 +93,7 @@ class Node {
   Watchdog watchdog_;
   RestartRecordFile restart_file_;
   RestartQuery restart_query_;
+  UnitGuard unit_guard_{host_.system, settings_};
   SelfCheck self_check_;
   TimerTable timers_;
   os::Timer next_beat_;

@@ -10,7 +10,6 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
-#include "core/cib_edit/unit_triggers.h"
 #include "core/fencing/fencing_config.h"
 #include "core/forecast/fencing_faults.h"
 #include "core/model/node_kind.h"
@@ -33,9 +32,9 @@ Strings units_of(const model::AgentName& agent) {
   if (is_unit(agent) || agent.standard == "lsb") {
     units.push_back(agent.type);
   }
-  for (const auto& [type, unit] : distributions::kUnitsOfAgents) {
-    if (agent.standard == "ocf" && agent.type == type) {
-      units.emplace_back(unit);
+  for (const distributions::UnitOfAgent& known : distributions::kUnitsOfAgents) {
+    if (agent.standard == "ocf" && agent.type == known.agent) {
+      units.emplace_back(known.unit);
     }
   }
   return units;
@@ -121,7 +120,7 @@ void check_agent(Findings& findings, const model::ClusterState& state, const std
   }
 }
 
-void check_unit(Findings& findings, const cib::Document& cib, const std::string& node,
+void check_unit(Findings& findings, const model::ClusterState& state, const std::string& node,
                 const UnitFact& fact) {
   if (fact.is_enabled) {
     findings.push_back({Check::units, Severity::warning, node,
@@ -131,7 +130,10 @@ void check_unit(Findings& findings, const cib::Document& cib, const std::string&
                         formatted("On {}, run: systemctl disable {}", node, fact.unit)});
   }
   for (const std::string& trigger : fact.triggers) {
-    if (!cib_edit::unmanaged_triggers(cib, fact.unit, {trigger}).empty()) {
+    const auto is_its_resource = [&trigger](const model::Resource& resource) {
+      return resource.agent.type == trigger;
+    };
+    if (std::ranges::none_of(state.resources, is_its_resource)) {
       findings.push_back(
           {Check::units, Severity::warning, node,
            formatted("{} can start {} on {} without the cluster", trigger, fact.unit, node),
@@ -294,7 +296,7 @@ Findings check_resources(const forecast::Situation& cluster, const std::string& 
          "Validate them on that node with: mainstay resource action ID validate-all"});
   }
   for (const UnitFact& fact : facts.units) {
-    check_unit(findings, cluster.cib, node, fact);
+    check_unit(findings, cluster.state, node, fact);
   }
   for (const DeviceFact& fact : facts.devices) {
     check_device(findings, cluster.state, node, fact);

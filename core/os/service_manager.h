@@ -16,6 +16,8 @@ class ServiceManager {
   virtual void notify(const std::string& assignments) = 0;
   /// Whether it is the systemd of this machine, which also answers systemctl.
   virtual bool is_systemd() const = 0;
+  /// Whether it starts mainstayd at boot. True if that is unknown.
+  virtual bool starts_at_boot() const { return true; }
   /// The manager restarts the service if it receives no "WATCHDOG=1" for this long.
   virtual std::optional<std::chrono::microseconds> timeout() const = 0;
 };

@@ -2,12 +2,14 @@
 #include "core/procedures/agent_command.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include <pugixml.hpp>
 
 #include "core/agent/mainstay_agent_abi.h"
 #include "core/agent_kit/agent_verdict.h"
 #include "core/base/format.h"
+#include "core/base/saved_state.h"
 #include "core/cib/query.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/hosts/cluster_hosts.h"
@@ -48,6 +50,32 @@ Result<HostOutcome> run_on_other_node(const Invocation& invocation, AgentCommand
   }
   return HostOutcome{outcome.error ? kFailed : kDone, outcome.output};
 }
+
+/// Lifts the guard of the resource's unit while a start runs outside the daemon.
+class StartPermit {
+ public:
+  StartPermit(const Invocation& invocation, const AgentCommand& command) {
+    const std::string directory =
+        RestartState(std::filesystem::path(invocation.socket).parent_path(), "").start_by_hand;
+    const std::string file =
+        directory + "/" + command.resource.substr(0, command.resource.find(':'));
+    // The directory exists if the node guards a unit.
+    if (command.action == "start" && !system_files().exists(file) &&
+        system_files().overwrite(file, "")) {
+      file_ = file;
+    }
+  }
+  ~StartPermit() {
+    if (!file_.empty()) {
+      system_files().remove(file_);
+    }
+  }
+  StartPermit(const StartPermit&) = delete;
+  StartPermit& operator=(const StartPermit&) = delete;
+
+ private:
+  std::string file_;
+};
 
 }  // namespace
 
@@ -111,6 +139,7 @@ Result<HostOutcome> run_agent_command(const Invocation& invocation, const Snapsh
   for (const auto& [name, value] : command.arguments) {
     meta[agent::kArgumentPrefix + name] = value;
   }
+  const StartPermit permit(invocation, command);
   const auto answer =
       act_here(invocation, at.cib, command.resource, command.action,
                invocation.has("full") ? AgentOutput::trace : AgentOutput::all, meta, timeout);

@@ -13,6 +13,7 @@
 #include "core/cib_edit/procedure_marks.h"
 #include "core/client/held_signals.h"
 #include "core/client/holds.h"
+#include "core/client/outcome.h"
 #include "core/client/planned.h"
 #include "core/config_yaml/target_roles.h"
 #include "core/report/name_list.h"
@@ -165,29 +166,30 @@ int await_file_plan(const Invocation& invocation, const FilePlan& plan) {
   if (!limit) {
     return kDone;
   }
-  const auto at = load_when_idle(invocation.cib(), *limit, -1);
-  const auto state = at ? scheduler::read_cluster_state(at->cib.root(), at->now) : at.error();
-  if (!state) {
-    return print_error(state.error());
-  }
-  std::set<std::string> missing(plan.proposal.created.begin(), plan.proposal.created.end());
+  std::set<std::string> started(plan.proposal.created.begin(), plan.proposal.created.end());
   for (const std::string& id : plan.actions.started) {
-    missing.insert(id.substr(0, id.find(':')));
+    started.insert(id.substr(0, id.find(':')));
   }
-  for (const model::Resource& resource : state->resources) {
-    const bool is_held = resource.target_role == model::Role::stopped || !resource.managed ||
-                         state->options.stop_all_resources;
-    if (!resource.failed && (is_held || !resource.running_on.empty())) {
-      missing.erase(resource.base);
+  const auto judge = [&](const Snapshot& /*at*/, const model::ClusterState& state) -> Status {
+    std::set<std::string> missing = started;
+    for (const model::Resource& resource : state.resources) {
+      const bool is_held = resource.target_role == model::Role::stopped || !resource.managed ||
+                           state.options.stop_all_resources;
+      if (!resource.failed && (is_held || !resource.running_on.empty())) {
+        missing.erase(resource.base);
+      }
     }
-  }
-  return missing.empty()
-             ? kDone
-             : print_error(fail(Errc::conflict,
-                                formatted("the file was applied, but {} did not start. See "
+    if (missing.empty()) {
+      return Done{};
+    }
+    return fail(Errc::conflict, formatted("the file was applied, but {} did not start. See "
                                           "'mainstay status' and 'mainstay explain {}'",
                                           report::listed_names({missing.begin(), missing.end()}),
-                                          *missing.begin())));
+                                          *missing.begin()));
+  };
+  const auto load = [&](Duration left) { return load_when_idle(invocation.cib(), left, -1); };
+  const Status reached = await_lasting_outcome(invocation, *limit, {started, load, judge});
+  return reached ? kDone : print_error(reached.error());
 }
 
 int print_outdated_plan() {

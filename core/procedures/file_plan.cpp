@@ -10,7 +10,6 @@
 #include <pugixml.hpp>
 
 #include "core/agent_kit/agent_verdict.h"
-#include "core/agent_kit/unit_activation.h"
 #include "core/base/format.h"
 #include "core/base/memory.h"
 #include "core/base/read_file.h"
@@ -107,13 +106,7 @@ Result<Strings> FilePlanner::validate_on_this_node(const config_yaml::Proposal& 
     problems.overridable(proposal.redefined.at(id),
                          formatted("the agent rejects resource '{}': {}", id, reason));
   }
-  if (!invocation_->cib().is_file()) {
-    for (const model::AgentName& agent : proposal.new_agents) {
-      for (const std::string& warning : UnitActivation(agent).warnings(proposal.result)) {
-        problems.warning(0, warning);
-      }
-    }
-  }
+
   return problems.has_errors() ? problems.failure() : Result<Strings>(problems.warnings());
 }
 

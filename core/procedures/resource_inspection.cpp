@@ -74,7 +74,8 @@ Strings agent_names(const Inspections& wanted) {
 /// A unit about which it prints nothing has no properties.
 std::map<std::string, Options> unit_properties(const Strings& units) {
   Strings command = {"systemctl", "show",
-                     "--property=LoadState,ActiveState,UnitFileState,TriggeredBy", "--"};
+                     "--property=LoadState,ActiveState,UnitFileState,TriggeredBy,DropInPaths",
+                     "--"};
   command.insert(command.end(), units.begin(), units.end());
   std::map<std::string, Options> properties;
   const auto shown =
@@ -111,8 +112,10 @@ void inspect_units(ResourceFacts& facts, const Inspections& wanted) {
   std::ranges::transform(wanted.units, std::back_inserter(names), &operations::UnitFact::unit);
   auto properties = unit_properties(names);
   for (operations::UnitFact unit : wanted.units) {
-    unit.is_enabled = properties[unit.unit]["UnitFileState"] == "enabled";
-    unit.triggers = live_triggers(properties[unit.unit]["TriggeredBy"]);
+    if (!properties[unit.unit]["DropInPaths"].contains("mainstay-guard.conf")) {
+      unit.is_enabled = properties[unit.unit]["UnitFileState"] == "enabled";
+      unit.triggers = live_triggers(properties[unit.unit]["TriggeredBy"]);
+    }
     facts.units.push_back(std::move(unit));
   }
   for (AgentFact fact : wanted.unit_agents) {

@@ -236,6 +236,7 @@ void RemoteController::take(const link::Align& message) {
            std::ranges::count(reports_, resource, &Report::resource) == 0;
   });
   send(link_, link::Started{host_.started()});
+  emit({controller::GuardUnits{message.units}});
 
   // In maintenance mode, the cluster may stop while resources keep running here.
   is_in_maintenance_ = message.is_in_maintenance;

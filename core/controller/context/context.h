@@ -48,7 +48,8 @@ enum Timer : std::uint64_t {
   attribute_answer,
   witness,
   restart_pause,
-  record_store
+  record_store,
+  device_check
 };
 
 class Context {

@@ -14,6 +14,7 @@
 #include "core/cib/document.h"
 #include "core/cib/value_changes.h"
 #include "core/model/cluster_event.h"
+#include "core/model/managed_unit.h"
 #include "core/model/observation.h"
 #include "core/model/operation.h"
 
@@ -138,6 +139,11 @@ struct Log {
 };
 
 /// Connects to a remote node. Frames may be sent immediately. A failure is reported by LinkClosed.
+/// All units that only the cluster may start on this node.
+struct GuardUnits {
+  model::ManagedUnits units;
+};
+
 struct OpenLink {
   std::uint64_t link = 0;
   std::string node;
@@ -163,10 +169,10 @@ struct Relayed {
   std::string body;
 };
 
-using Effect =
-    std::variant<Broadcast, RunAction, CancelAction, AbandonActions, EndWatch, ListStarted,
-                 ArmTimer, CancelTimer, StoreCib, SaveDivergedCib, Reply, Settled, Left, ResetHost,
-                 SetServiceStatus, PublishEvent, Log, SaveRestartRecord, Observed, ValuesChanged,
-                 OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan, StoreRecords>;
+using Effect = std::variant<Broadcast, RunAction, CancelAction, AbandonActions, EndWatch,
+                            ListStarted, ArmTimer, CancelTimer, StoreCib, SaveDivergedCib, Reply,
+                            Settled, Left, ResetHost, SetServiceStatus, PublishEvent, Log,
+                            SaveRestartRecord, Observed, ValuesChanged, OpenLink, SendOnLink,
+                            CloseLink, BeatLinks, Relayed, ComputePlan, StoreRecords, GuardUnits>;
 
 }  // namespace mainstay::controller

@@ -260,7 +260,7 @@ bool FencingCoordinator::may_run_on_target(const fencing::Fencing& fencing) cons
   if (fencing.client != kCluster) {
     return is_alone || fencing.action == "on";
   }
-  return is_alone && fencing.action == "reboot" &&
+  return is_alone && fencing.action == "reboot" && starts_at_boot_ &&
          (regains_quorum_alone(node_.view()) || ignores_quorum(node_.cib()));
 }
 

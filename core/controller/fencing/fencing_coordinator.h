@@ -50,6 +50,7 @@ class FencingCoordinator {
   /// An operation failed. `tried`: it reached a device. May pause further attempts.
   void failed(const fencing::PastFencing& result, bool tried);
   void end_pauses() { pauses_.clear(); }
+  void set_starts_at_boot(bool starts) { starts_at_boot_ = starts; }
 
   void check(Invariants& invariants) const;
 
@@ -101,6 +102,7 @@ class FencingCoordinator {
   std::uint64_t next_call_ = kFirstCall;
   std::map<std::string, Pause> pauses_;  ///< by target
   Latecomers latecomers_;
+  bool starts_at_boot_ = true;
 };
 
 }  // namespace mainstay::controller

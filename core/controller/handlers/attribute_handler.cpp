@@ -140,6 +140,7 @@ void AttributeHandler::apply(std::uint32_t from, WallTime sent, const NodeAttrib
   }
   const bool changed = parts_.replica.apply(message);
   parts_.data.note(message);
+  parts_.devices.note(message);
   const bool is_held = !changed && message.dampening > Duration{0};
   const auto value = is_held ? message.value : node_.attributes().value(message.node, message.name);
   if (changed && !model::is_agent_report(message.name)) {

@@ -11,6 +11,7 @@
 #include "core/controller/clients/clients.h"
 #include "core/controller/clients/data_recorder.h"
 #include "core/controller/dc/designated_controller.h"
+#include "core/controller/fencing/device_checks.h"
 #include "core/controller/local/attribute_sender.h"
 #include "core/controller/remote/remote_sessions.h"
 
@@ -23,6 +24,7 @@ class AttributeHandler {
     AttributeSender& attributes;
     Clients& clients;
     DataRecorder& data;
+    DeviceChecks& devices;
     RemoteSessions& sessions;
     DesignatedController& dc;
   };

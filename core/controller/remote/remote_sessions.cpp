@@ -6,6 +6,7 @@
 #include "core/base/format.h"
 #include "core/base/printable.h"
 #include "core/cib/duration.h"
+#include "core/cib/managed_units.h"
 #include "core/cib/query.h"
 #include "core/controller/remote/remote_policy.h"
 #include "core/fencing/device.h"
@@ -344,7 +345,21 @@ void RemoteSessions::align(const std::string& name) {
     auto [recurring, failed] = cib::recorded_operations(node_.cib(), name);
     const bool is_in_maintenance = peers_.at(name).is_in_maintenance =
         node_.remotes().is_unmanaged(name);
-    send(name, link::Align{std::move(recurring), std::move(failed), is_in_maintenance});
+    const model::ManagedUnits& units = peers_.at(name).units = units_on(name);
+    send(name, link::Align{std::move(recurring), std::move(failed), is_in_maintenance, units});
+  }
+}
+
+model::ManagedUnits RemoteSessions::units_on(const std::string& name) const {
+  return cib::units_on(cib::Settings(node_.cib()), managed_units_, name);
+}
+
+void RemoteSessions::guard(const model::ManagedUnits& all) {
+  managed_units_ = all;
+  for (const auto& [link, name] : names_) {
+    if (holds(name) && peers_.at(name).units != units_on(name)) {
+      align(name);
+    }
   }
 }
 

@@ -46,6 +46,8 @@ class RemoteSessions {
   void send(const std::string& name, const link::Message& message);
   void align(const std::string& name);
   void align_all();
+  /// `all`: cib::managed_units(). Each node receives its part.
+  void guard(const model::ManagedUnits& all);
 
   void check(Invariants& invariants) const;
 
@@ -57,6 +59,7 @@ class RemoteSessions {
     std::pair<std::string, std::uint64_t> claim{};  ///< life and session
     std::uint64_t received = 0;                     ///< the number of the last report
     bool is_in_maintenance = false;                 ///< as last sent
+    model::ManagedUnits units{};                    ///< the same
 
     std::uint64_t round = 0;
     TimePoint since{};  ///< the beginning of the round
@@ -71,6 +74,7 @@ class RemoteSessions {
   std::string why_closed(const RemoteNode& remote) const;
   void report_failure(const std::string& name, Peer& peer);
   void close(Peer& peer);
+  model::ManagedUnits units_on(const std::string& name) const;
   void pause(const std::string& name);
   void fail(const std::string& name, LinkFault fault, const std::string& reason);
   void hint_at_container(const RemoteNode& remote);
@@ -88,6 +92,7 @@ class RemoteSessions {
   std::map<std::string, Peer> peers_;
   std::map<std::uint64_t, std::string> names_;  ///< by link
   std::set<std::pair<TimePoint, std::string>> reviews_;
+  model::ManagedUnits managed_units_;
   std::uint64_t links_ = 0;
   std::uint64_t probes_ = 0;
 };

@@ -16,6 +16,7 @@ enum class Feature : std::uint8_t {
   effective_settings,  ///< replicas read settings as the scheduler does, in the time zone of the DC
   chosen_survivor,     ///< the sides of a fence race wait for different times
   data_records,        ///< a primary's node records the replicas that have its data
+  device_checks,       ///< a power device that reports a running node as off is not used
 };
 
 constexpr bool supports(int level, Feature /*feature*/) {

@@ -7,6 +7,16 @@
 
 #include "core/controller/wire/codec.h"
 
+namespace mainstay::controller {
+
+static void fields(Codec& codec, model::ManagedUnit& unit) {
+  codec("resource", unit.resource);
+  codec("unit", unit.unit);
+  codec("may_start_by_hand", unit.may_start_by_hand);
+}
+
+}  // namespace mainstay::controller
+
 namespace mainstay::controller::link {
 
 static void fields(Codec& codec, Open& open) {
@@ -39,6 +49,7 @@ static void fields(Codec& codec, Align& align) {
   codec("recurring", align.recurring);
   codec("failed", align.failed);
   codec("is_in_maintenance", align.is_in_maintenance);
+  codec.optional("units", align.units, !align.units.empty());
 }
 
 static void fields(Codec& codec, Hint& hint) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/controller/wire/messages.h"
+#include "core/model/managed_unit.h"
 
 namespace mainstay::controller::link {
 
@@ -59,6 +60,7 @@ struct Align {
   std::vector<std::string> recurring{};
   std::vector<std::string> failed{};
   bool is_in_maintenance = false;
+  model::ManagedUnits units{};
 };
 /// The resource may have changed.
 struct Hint {

@@ -54,6 +54,11 @@ NotifySocket::NotifySocket()
   ::unsetenv("NOTIFY_SOCKET");  // NOLINT(concurrency-mt-unsafe): programs that we start are not us
 }
 
+bool NotifySocket::starts_at_boot() const {
+  return !is_systemd_ ||
+         ::access("/etc/systemd/system/multi-user.target.wants/mainstayd.service", F_OK) == 0;
+}
+
 void NotifySocket::notify(const std::string& assignments) {
   if (!socket_) {
     return;

@@ -17,6 +17,7 @@ class NotifySocket final : public ServiceManager {
   /// Assignments that the socket does not accept are sent again with the next ones.
   void notify(const std::string& assignments) override;
   bool is_systemd() const override { return is_systemd_; }
+  bool starts_at_boot() const override;
   std::optional<std::chrono::microseconds> timeout() const override { return timeout_; }
 
  private:

@@ -201,63 +201,6 @@ Advice without_quorum(const StatusView& view) {
                   : Strings{"quorum", "expected-votes", std::to_string(here)}};
 }
 
-int top_of(const model::ClusterState& state, int resource) {
-  const int parent = state.resources[static_cast<std::size_t>(resource)].parent;
-  return parent < 0 ? resource : top_of(state, parent);
-}
-
-/// All that stops where `first` does, by mandatory orders; by their outermost resources.
-std::set<int> ordered_after(const model::ClusterState& state, int first) {
-  std::set<int> all = {top_of(state, first)};
-  const auto follow = [&](const std::vector<int>& chain) {
-    bool is_after = false;
-    for (const int each : chain) {
-      is_after = is_after || all.contains(top_of(state, each));
-      all.insert(top_of(state, is_after ? each : first));
-    }
-  };
-  for (std::size_t known = 0; known != all.size();) {
-    known = all.size();
-    for (const model::OrderingConstraint& ordering : state.orderings) {
-      const auto* const pair = std::get_if<model::OrderConstraint>(&ordering);
-      const auto* const sets = std::get_if<model::OrderSetConstraint>(&ordering);
-      std::vector<int> chain;
-      if (pair != nullptr && pair->kind == model::OrderKind::mandatory) {
-        chain = {pair->first, pair->then};
-      } else if (sets != nullptr && sets->kind == model::OrderKind::mandatory) {
-        for (const model::OrderSet& set : sets->sets) {
-          chain.insert(chain.end(), set.resources.begin(), set.resources.end());
-        }
-      }
-      follow(chain);
-    }
-  }
-  return all;
-}
-
-/// Where Booth stops, nothing takes its tickets back from this site, and another site gets them.
-void add_unguarded_tickets(const model::ClusterState& state, std::vector<Advice>& all) {
-  const auto booth = std::ranges::find_if(
-      state.resources, [](const model::Resource& each) { return each.agent.type == "booth-site"; });
-  if (booth == state.resources.end()) {
-    return;
-  }
-  const int index = static_cast<int>(booth - state.resources.begin());
-  std::set<int> guarded = ordered_after(state, index);
-  for (const model::TicketConstraint& needs : state.ticket_constraints) {
-    if (guarded.insert(top_of(state, needs.resource)).second) {
-      const std::string& id =
-          state.resources[static_cast<std::size_t>(top_of(state, needs.resource))].id;
-      all.push_back({formatted("{0} depends on ticket {1}, but would keep running at this site if "
-                               "Booth stopped and another site acquired {1}. To stop it together "
-                               "with Booth, run: mainstay constraint order {2} then {3}{0}",
-                               id, needs.ticket, booth->id,
-                               needs.role == model::Role::promoted ? "promote " : ""),
-                     {}});
-    }
-  }
-}
-
 /// The resource with a ban by `resource ban` that applies to one of the services; empty if none.
 std::string banned_among(const model::ClusterState& state, const Strings& services) {
   for (const model::LocationConstraint& location : state.locations) {
@@ -413,7 +356,16 @@ std::vector<Advice> advice(const StatusView& view) {
          "connection to its server. For its state, run",
          {"quorum", "device", "status"}});
   }
-  add_unguarded_tickets(view.state, all);
+  for (const auto& [device, node] : view.distrusted_devices) {
+    all.push_back(
+        {formatted(
+             "Fence device {0} reports that {1} is powered off, but {1} is running. The device "
+             "controls another machine, so the cluster does not use it for {1}. Correct its "
+             "address "
+             "or plug. For its parameters, run",
+             device, node),
+         {"stonith", "config", device}});
+  }
   add_switched_off(view.state, all);
   add_failures(view, all);
   add_withheld_promotions(view.state, all);

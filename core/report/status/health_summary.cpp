@@ -166,6 +166,9 @@ std::string weaknesses(const StatusView& view, const Services& services) {
   std::string text = failed.empty() ? "" : formatted(" {} failed earlier.", listed(failed));
   text += view.state.options.maintenance_mode ? "" : statement(services.unmanaged, "unmanaged");
   text += statement(services.stopped_devices, "stopped, so fencing may fail");
+  for (const auto& [device, node] : view.distrusted_devices) {
+    text += formatted(" {} cannot fence {}.", device, node);
+  }
   return text + (view.cluster.blocked.empty() ? "" : " Some actions are blocked.");
 }
 

@@ -269,6 +269,7 @@ void assess_health(StatusView& view, const cib_edit::Snapshot& at) {
                   "and a stonith-watchdog-timeout of at least twice its watchdog-timeout",
                   listed_names(nodes)));
   }
+  view.distrusted_devices = fencing::distrusted_devices(view.state, at.cib);
   // A replica is also unfit if its primary has just failed. The record shows the difference.
   auto broken = forecast::broken_replicas(view.state, view.cluster.private_attributes);
   std::erase_if(broken,

@@ -55,6 +55,8 @@ struct StatusView {
   std::optional<ProcedureRecord> unfinished;  ///< of the local node
   forecast::Health health;                    ///< empty without assess_health()
   std::vector<healing::Site> healing;
+  /// Fence devices with their targets; empty without assess_health()
+  std::vector<std::pair<std::string, std::string>> distrusted_devices = {};
   /// How nodes and resources are is not known here yet.
   bool is_joining() const { return cluster.connected && !cluster.synced; }
   /// The version that the DC reports, or else that of the local daemon.

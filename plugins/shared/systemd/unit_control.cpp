@@ -267,10 +267,7 @@ Result<Value> UnitControl::with_bus(Deadline deadline,
 Result<bool> UnitControl::write_drop_in(const std::string& unit) const {
   const std::string file = drop_in_file(drop_in_root_, unit);
   const std::string text = drop_in_text(unit);
-  const auto former = remove_file(former_drop_in_file(drop_in_root_, unit));
-  if (!former) {
-    return former.error();
-  }
+
   if (const auto present = read_file(file, kMaxDropIn); present && *present == text) {
     return false;
   }
@@ -292,7 +289,7 @@ Result<bool> UnitControl::write_drop_in(const std::string& unit) const {
 Result<bool> UnitControl::remove_drop_in(const std::string& unit) const {
   bool any = false;
   // Pacemaker's file is kept while the unit runs, because Pacemaker needs it after a rollback.
-  for (const auto file : {drop_in_file, former_drop_in_file, pacemaker_drop_in_file}) {
+  for (const auto file : {drop_in_file, pacemaker_drop_in_file}) {
     const auto removed = remove_file(file(drop_in_root_, unit));
     if (!removed) {
       return removed.error();

@@ -1,23 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// Names and states of systemd units, and the drop-in of a unit that the cluster owns. Pure.
+// States of systemd units, and the drop-in of a unit that the cluster owns. Pure.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
-#include <optional>
 #include <string>
-#include <string_view>
+
+#include "core/base/unit_names.h"
 
 namespace mainstay::systemd {
-
-/// The unit of a resource type: "apache2" and "apache2.service" are the same, other kinds (.socket,
-/// .mount, .timer, .path, .target) need their suffix. None for what cannot be a unit's name, or a
-/// template without an instance.
-std::optional<std::string> unit_name(std::string_view type);
-
-/// The type that a unit file name is listed as: services without their suffix; none for other
-/// files, and for templates, which are no units before they have an instance.
-std::optional<std::string> type_of_unit_file(std::string_view path);
 
 /// systemd's own words: LoadState, ActiveState, SubState, and Result of a service.
 /// `has_job`: something is in systemd's queue for it, as between the two halves of a restart.
@@ -46,8 +37,6 @@ std::string describe_stopped(const std::string& unit, const UnitState& state);
 /// of their names, whichever folder they are in, and an administrator's are called override.conf.
 std::string drop_in_directory(const std::string& root, const std::string& unit);
 std::string drop_in_file(const std::string& root, const std::string& unit);
-/// What releases before 0.2 called it.
-std::string former_drop_in_file(const std::string& root, const std::string& unit);
 /// Pacemaker's own drop-in, which remains after a takeover. It delays the unit's stop until
 /// pacemaker.service has stopped.
 std::string pacemaker_drop_in_file(const std::string& root, const std::string& unit);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_test(component_daemon LABEL component TIMEOUT 400 COST 100 SOURCES alerts_test.cpp cib_writer_test.cpp metrics_test.cpp peer_test.cpp cluster_engine_test.cpp crm_tools_test.cpp ctl_test.cpp crm_clients_test.cpp
   agent_reports_test.cpp daemon_test.cpp daemon_process.cpp versions_test.cpp safe_changes_test.cpp config_file_test.cpp control_socket_test.cpp
-  holds_test.cpp agent_records_test.cpp
+  guarded_units_test.cpp holds_test.cpp agent_records_test.cpp
   DEPENDS mainstay_daemon)
 target_compile_definitions(component_daemon PRIVATE
   MAINSTAYD_PROGRAM="$<TARGET_FILE:mainstayd>"

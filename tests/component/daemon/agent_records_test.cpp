@@ -162,7 +162,7 @@ TEST_F(RecordingAgent, KeepsItsRecordThroughOlderConfigurationsAndRestarts) {
   succeed("resource action", "write value=new --yes");
   // A checkpoint is an earlier state of this file.
   EXPECT_EQ(call("cat " + path("state/cib/cib.xml")).text, stored);
-  for (const std::string& restore : {"cluster cib-push --config " + path("old.xml"),
+  for (const std::string& restore : {"cluster cib-push --force --config " + path("old.xml"),
                                      "apply --yes --force " + path("old.yaml")}) {
     type(restore);
     EXPECT_THAT(succeed("resource config"), Not(HasSubstr("priority"))) << restore;

@@ -86,7 +86,7 @@ TEST_F(Operator, BringsAnOlderConfigurationBack) {
   EXPECT_THAT(type("status"), HasSubstr("D1\t(ocf:heartbeat:Dummy):"));
   type("cluster cib " + kept + " --config");
   type("resource delete D1");
-  type("cluster cib-push " + kept + " --config");
+  type("cluster cib-push " + kept + " --config --force");
   EXPECT_THAT(type("status"), HasSubstr("D1\t(ocf:heartbeat:Dummy):"));
 }
 
@@ -110,7 +110,7 @@ TEST_F(Operator, SavesAndPushesOneSection) {
   type("cluster cib " + kept + " scope=resources");
   type("resource delete D1");
   type("property set cluster-delay=77s");
-  type("cluster cib-push " + kept + " scope=resources");
+  type("cluster cib-push " + kept + " scope=resources --force");
   EXPECT_THAT(type("cib"), testing::AllOf(HasSubstr("id=\"D1\""), HasSubstr("77s")));
   refuse("cluster cib scope=status", 1, "invalid CIB scope");
 }

@@ -123,6 +123,8 @@ def plant_corosync_files(admin):
 
 def plant_agents_and_units(admin):
     admin.chapter("Agents, programs and units")
+    admin.type("node1", "mainstay resource meta Web guard-unit=false")
+    admin.type_until("node1", "systemctl show -P DropInPaths apache2", reject="mainstay-guard")
     plant(admin, "node1", "systemctl enable apache2", "systemctl disable apache2", ("units", "warning", "node1", "apache2 is enabled"))
     plant(admin, "node2", "systemctl disable mainstayd", "systemctl enable mainstayd", ("units", "warning", "node2", "not on node2"))
     plant(admin, "node2", "systemctl mask apache2", "systemctl unmask apache2", ("agents", "error", "node2", "Web may run.*masked"))
@@ -182,7 +184,8 @@ def test_running_cluster(lab, admin):
     admin.chapter("The REST API and ACLs")
     web_cluster.add_user(admin, "reader", "read xpath /cib")
     web_cluster.add_user(admin, "partial", "read xpath /cib deny id Web")
-    admin.type("node2", "systemctl enable apache2")
+    admin.type("node2", "systemctl enable apache2 && mainstay resource meta Web guard-unit=false")
+    admin.type_until("node2", "systemctl show -P DropInPaths apache2", reject="mainstay-guard")
     status, report = web_cluster.request(admin, "reader", "/check")
     assert status == 200
     expect(report["findings"], ("units", "warning", "node2", "apache2"))

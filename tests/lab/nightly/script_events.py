@@ -160,12 +160,7 @@ def test_failover_leaves_no_worker_on_the_failed_node(admin):
     admin.type("node1", "mainstay node standby node2")
 
 
-def test_enabled_unit_causes_a_warning(admin):
-    admin.type("node1", "systemctl enable nginx")
-    admin.type("node1", "mainstay resource create S systemd:nginx --disabled 2>&1", expect="systemctl disable nginx")
-    admin.type("node1", "mainstay verify 2>&1", expect="systemctl disable nginx")
-    admin.type("node1", "systemctl disable nginx")
-    admin.type("node1", "mainstay verify 2>&1", code=None, reject="nginx")
+
 
 
 def test_frozen_unit_fails_its_health_check(admin):

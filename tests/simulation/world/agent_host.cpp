@@ -136,7 +136,7 @@ void AgentHost::run(const executor::RunFrame& frame) {
       .ending = ending_of(outcome),
       .exit_code = outcome.exit_code,
       .watched = !is_fencing && frame.interval > Duration{0} && world().scenario.has("watched"),
-      .reason = {},
+      .reason = outcome.exit_reason,
       .kinds = outcome.kinds ? std::optional(*outcome.kinds) : std::nullopt};
   if (!run.details.empty()) {
     send_frame(executor::ReportFrame{frame.id, model::AgentReport::Kind::details, run.details});

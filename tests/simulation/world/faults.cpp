@@ -277,6 +277,7 @@ const std::map<std::string, FaultKind>& fault_kinds() {
       {"agent-score", {set_score, Reach::resource}},
       {"fence-error", {mark<Fault::fence_error>, Reach::nothing}},
       {"fence-lie", {mark<Fault::fence_lie>, Reach::nothing}},
+      {"fence-miswired", {mark<Fault::fence_miswired>, Reach::nothing}},
       {"fence-unanswered", {mark<Fault::fence_unanswered>, Reach::nothing}},
       {"fence-late", {mark_with_time<Fault::fence_late>, Reach::node}},
       {"fence-slow", {mark_with_time<Fault::fence_slow>, Reach::nothing}},

@@ -39,16 +39,18 @@ void switch_device(World& world, Node& target, const model::ActionRequest& reque
                               (request.action != "on" || target.cut_off_since_boot);
 }
 
-/// Only the query during a delay uses "status".
 AgentRun query_power(World& world, const Node& node, const model::ActionRequest& request) {
   const std::string& device = request.meta.at(agent::kDeviceMeta);
   const Node& target = world.node(node_id(request.meta.at(agent::kTargetMeta)));
-  const bool is_off = target.switched_off.contains(device) || target.suffers(Fault::power_loss);
+  const bool is_off = target.switched_off.contains(device) || target.suffers(Fault::power_loss) ||
+                      target.suffers(Fault::fence_miswired, device);
   const bool answers = !node.suffers(Fault::device_error, device) &&
                        !node.suffers(Fault::device_hang, device) &&
                        !target.suffers(Fault::fence_error, device);
-  return {is_off && answers ? model::kOcfOk : model::kOcfErrGeneric,
-          world.random.milliseconds(20, 200)};
+  AgentRun run{is_off && answers ? model::kOcfOk : model::kOcfErrGeneric,
+               world.random.milliseconds(20, 200)};
+  run.outcome.exit_reason = answers && !is_off ? agent::kIsPoweredOn : "";
+  return run;
 }
 
 AgentRun run_switch(World& world, Node& node, const model::ActionRequest& request, Duration took) {
@@ -68,7 +70,7 @@ AgentRun run_switch(World& world, Node& node, const model::ActionRequest& reques
       (is_fabric && request.action != "on" && node.switched_off.contains(device))) {
     return {model::kOcfErrGeneric, took};
   }
-  if (target.suffers(Fault::fence_lie, device)) {
+  if (target.suffers(Fault::fence_lie, device) || target.suffers(Fault::fence_miswired, device)) {
     world.trace("{} does not switch {}", device, target.name);
   } else if (is_fabric) {
     execute();

@@ -56,6 +56,7 @@ enum class Fault : std::uint8_t {
   // These belong to the target of a fencing operation. The subject is the device.
   fence_error,
   fence_lie,
+  fence_miswired,
   fence_unanswered,
   fence_late,
   fence_slow,

@@ -4,7 +4,6 @@
 
 #include <pugixml.hpp>
 
-#include "core/cib_edit/unit_triggers.h"
 #include "core/forecast/assumptions.h"
 #include "core/report/config/import_text.h"
 #include "core/report/config/verify.h"
@@ -135,12 +134,6 @@ TEST_F(Forecast, OfAChangeNamesTheFaultsThatItAdds) {
               HasSubstr("Warning: no device can fence node2"));
   EXPECT_THAT(planned("property set stonith-enabled=false"), HasSubstr("fencing is disabled"));
   EXPECT_THAT(planned("node standby node1"), Not(HasSubstr("Warning")));
-}
-
-TEST_F(Forecast, NamesTriggersThatAreNotResources) {
-  cib_edit::must_apply(cib_, cib_edit::create(cib_, "S systemd:web.socket", false));
-  EXPECT_THAT(cib_edit::unmanaged_triggers(cib_, "web", {"web.socket", "web.timer"}),
-              ElementsAre(HasSubstr("web.timer can start web on any node")));
 }
 
 }  // namespace

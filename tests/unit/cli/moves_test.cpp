@@ -8,8 +8,10 @@
 #include <pugixml.hpp>
 
 #include "core/base/read_file.h"
+#include "core/cib/relations.h"
 #include "core/forecast/places.h"
 #include "core/report/status/advice.h"
+#include "core/scheduler/read/reader.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
@@ -43,7 +45,8 @@ class Shop : public testing::Test {
   }
 
   std::string outcome(const cib_edit::Expectation& expected) const {
-    const auto output = forecast::outcomes(at_.cib, at_.now, {expected});
+    const auto output = forecast::outcomes(
+        at_.cib, *scheduler::read_cluster_state(at_.cib.root(), at_.now), {expected});
     return output ? "met: " + output->front() : output.error().context;
   }
 
@@ -112,21 +115,23 @@ TEST_F(Shop, WhoWaitsHearsWhatIsNotAsMeant) {
 }
 
 TEST_F(Free, WhatNeedsATicketIsToStopWithBooth) {
-  const auto advised = [this] {
-    std::string all;
-    for (const report::Advice& each :
-         report::advice(*report::make_status_view(at_.cib, cib_edit::cluster_of(at_), at_.now))) {
-      all += each.sentence();
-    }
-    return all;
+  const auto is_ordered = [this] {
+    const auto state = scheduler::read_cluster_state(at_.cib.root(), at_.now);
+    return std::ranges::any_of(state->orderings, [&](const auto& each) {
+      const auto* order = std::get_if<model::OrderConstraint>(&each);
+      return order != nullptr && order->kind == model::OrderKind::mandatory &&
+             state->resource(order->first).id == "Booth" &&
+             state->resource(order->then).id == "Web";
+    });
   };
   change("constraint ticket add siteA Web");
-  EXPECT_THAT(advised(), Not(HasSubstr("Booth")));
+  EXPECT_FALSE(is_ordered());
   cib_edit::must_apply(at_.cib, cib_edit::create(at_.cib, "Booth ocf:pacemaker:booth-site", false));
-  EXPECT_THAT(advised(), HasSubstr("mainstay constraint order Booth then Shop"));
-  change("constraint order Mail then Shop");
-  change("constraint order set Booth Mail");
-  EXPECT_THAT(advised(), Not(HasSubstr("Booth")));
+  EXPECT_TRUE(is_ordered());
+  const cib::Relations relations(at_.cib);
+  EXPECT_EQ(relations.set_of("Booth"), relations.set_of("Web"));
+  change("constraint order Booth then Shop kind=Optional");
+  EXPECT_FALSE(is_ordered());
 }
 
 TEST_F(Shop, ABanWithoutANodeIsFromWhereItIs) {

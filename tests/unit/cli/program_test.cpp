@@ -99,7 +99,8 @@ TEST_F(Program, AcceptsAGuestThatHasNoNodeEntry) {
 TEST_F(Program, WarnsOfAHazardOnceAndKeepsTheExitCodes) {
   ASSERT_EQ(run({"property", "set", "stonith-enabled=false"}), kDone);
   output.report.warnings.clear();
-  EXPECT_EQ(run({"resource", "op", "defaults", "update", "timeout=30ms"}), kDone);
+  EXPECT_EQ(run({"resource", "op", "defaults", "update", "timeout=30ms"}), kFailed);
+  EXPECT_EQ(run({"resource", "op", "defaults", "update", "timeout=30ms", "--force"}), kDone);
   EXPECT_THAT(output.report.warnings, testing::Contains(testing::HasSubstr("less than a second")));
   output.report.warnings.clear();
   EXPECT_EQ(run({"node", "standby", "node2"}), kDone);

@@ -164,6 +164,15 @@ TEST_F(Proposals, MaskSecrets) {
               testing::AllOf(HasSubstr("does not mark"), Not(HasSubstr("hunter"))));
 }
 
+TEST_F(Proposals, HideWhatIsNotKnownToBeHarmless) {
+  const std::string text = apply(
+      "resources: {A: {agent: lsb:a, parameters: {state: 'run --password hunter'}}, "
+      "N: {agent: lsb:n, parameters: {state: /run/5432}}}");
+  EXPECT_THAT(text + exported(cib), testing::AllOf(Not(HasSubstr("hunter")), HasSubstr("5432")));
+  EXPECT_THAT(yaml_text(export_configuration(cib, View::configuration, "", true)),
+              HasSubstr("run --password"));
+}
+
 TEST_F(Proposals, MonitorByDefaultOrWarn) {
   EXPECT_THAT(apply("resources: {A: {agent: lsb:a, exact-operations: {}}, N: {agent: lsb:n}}"),
               HasSubstr("'A' has no recurring monitor"));

@@ -82,7 +82,7 @@ std::string portable_export(cib::Document& cib) {
       value = kPlantedSecret;
     }
   }
-  std::string text = exported(cib, View::with_state);
+  std::string text = yaml_text(export_configuration(cib, View::with_state, "", true));
   EXPECT_EQ(text.find(kPlantedSecret), std::string::npos);
   const std::string keep = "secret: keep";
   for (auto at = text.find(keep); at != std::string::npos; at = text.find(keep, at)) {

@@ -290,17 +290,6 @@ TEST_F(UnitControlTest, NothingIsAdoptedByProbesOrWhereItIsNotManaged) {
   EXPECT_FALSE(has_drop_in());
 }
 
-TEST_F(UnitControlTest, WhatAFormerReleaseLeftIsRemoved) {
-  const std::string former = former_drop_in_file(root_, "a.service");
-  for (const char* action : {"start", "stop"}) {
-    std::filesystem::create_directories(drop_in_directory(root_, "a.service"));
-    std::ofstream(former) << "[Service]\nRestart=no\n";
-    run(action);
-    EXPECT_FALSE(std::filesystem::exists(former)) << action;
-  }
-  EXPECT_TRUE(std::filesystem::is_empty(drop_in_directory(root_, "a.service")));
-}
-
 TEST_F(UnitControlTest, PacemakersDropInRemainsUntilTheStop) {
   const std::string file = pacemaker_drop_in_file(root_, "a.service");
   std::filesystem::create_directories(drop_in_directory(root_, "a.service"));
