@@ -230,7 +230,7 @@ def test_missing_directory_and_old_configuration(start_postgresql):
     cluster.sql("node1", "INSERT INTO written VALUES (1)")
     cluster.mainstay("resource disable db-clone --wait")
     cluster.run("node1", f"mv {PGDATA} {PGDATA}.unmounted")
-    cluster.mainstay("cluster cib-push /root/old.xml --config", "node1")
+    cluster.mainstay("cluster cib-push /root/old.xml --config --force", "node1")
     cluster.wait_for_notice("has disappeared")
     cluster.wait_for_notice("may lack acknowledged commits, and waits for node1")
     cluster.mainstay("constraint location db-clone rule role=Promoted score=1000 '#uname' eq node2")

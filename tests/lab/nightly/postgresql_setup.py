@@ -134,8 +134,9 @@ def test_clean_restarts_keep_unlogged_tables(lab):
         cluster.sql("node1", "CREATE UNLOGGED TABLE cache AS SELECT 1 AS n; CREATE TABLE logged (n int)")
         cluster.stop_by_hand("node1")
         cluster.create_resource()
-        for rows, commands in enumerate(((), ("resource restart db-clone",), ("resource disable db-clone --wait", "resource enable db-clone"),
-                                         ("cluster stop --all", "cluster start --all --wait")), start=1):
+        restarts = ((), ("resource restart db-clone",), ("resource disable db-clone --wait", "resource enable db-clone"),
+                    ("cluster stop --all", "cluster start --all --wait"))
+        for rows, commands in enumerate(restarts, start=1):
             for command in commands:
                 cluster.mainstay(command, "node1")
             assert cluster.wait_until_healthy() == "node1"

@@ -160,9 +160,6 @@ def test_failover_leaves_no_worker_on_the_failed_node(admin):
     admin.type("node1", "mainstay node standby node2")
 
 
-
-
-
 def test_frozen_unit_fails_its_health_check(admin):
     admin.type("node1", "mainstay resource create S systemd:nginx op monitor interval=2s timeout=2s "
                "meta health-check-url=http://localhost/ --wait=60")
