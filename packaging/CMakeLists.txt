@@ -36,7 +36,7 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION ${CMAKE_INSTALL_DOCDIR} F
 install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay.conf.5 DESTINATION ${CMAKE_INSTALL_MANDIR}/man5)
 # Who meets the name of a helper or unit finds it in the page of the daemon.
 mainstay_install_links(${CMAKE_INSTALL_FULL_MANDIR}/man8/mainstayd.8 DESTINATION ${CMAKE_INSTALL_FULL_MANDIR}/man8
-  NAMES mainstay-agent-host.8 mainstay-alert.8 mainstay-alert-webhook.8 mainstay-cib-writer.8 mainstay-corosync.8
+  NAMES mainstay-agent-host.8 mainstay-alert.8 mainstay-alert-webhook.8 mainstay-checks.8 mainstay-cib-writer.8 mainstay-corosync.8
         mainstay-gate.8 mainstay-generator.8 mainstay-guard.8 mainstay-journals.8 mainstay-metrics.8 mainstay-ocf.8 mainstay-quorum.8 mainstay-resources.8 mainstay-session.8
         mainstay-operations.8 mainstay-tls.8)
 mainstay_install_links(${CMAKE_INSTALL_FULL_MANDIR}/man8/mainstay-remoted.8 DESTINATION ${CMAKE_INSTALL_FULL_MANDIR}/man8

@@ -18,6 +18,7 @@
 #include "core/hosts/recorded_procedure.h"
 #include "core/hosts/remote_hosts.h"
 #include "core/procedures/preflight.h"
+#include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli {
 namespace {
@@ -115,6 +116,31 @@ Status check_old_daemons(const Invocation& invocation, const Strings& nodes) {
                         join(remaining, ", ")));
 }
 
+/// The nodes do not begin their shutdowns at the same moment. Without a standby, the cluster could
+/// promote a replica in between. Returns the nodes whose standby it has set; their shutdowns end
+/// it.
+Strings prevent_switchovers(const CibAccess& access) {
+  const auto at = access.load_now();
+  const auto state = at ? scheduler::read_cluster_state(at->cib.root(), at->now) : at.error();
+  if (!state || std::ranges::none_of(state->resources, &model::Resource::promotable)) {
+    return {};
+  }
+  std::vector<model::NodeState> nodes = state->nodes;
+  std::ranges::stable_partition(nodes, [&](const model::NodeState& node) {
+    return std::ranges::none_of(node.running, [&](int each) {
+      return state->resource(each).role == model::Role::promoted;
+    });
+  });
+  Strings changed;
+  for (const model::NodeState& node : nodes) {
+    if (node.type == model::NodeType::member && node.online && !node.standby &&
+        access.set_attribute(node.name, {.name = "standby", .value = "on"})) {
+      changed.push_back(node.name);
+    }
+  }
+  return changed;
+}
+
 int stop(const Invocation& invocation) {
   const auto nodes = hosts_of(invocation);
   if (!nodes) {
@@ -130,7 +156,13 @@ int stop(const Invocation& invocation) {
       !safe) {
     return print_error(safe.error());
   }
-  return on_hosts(invocation, stop_cluster, confirm_quorum_loss);
+  const CibAccess access(invocation.socket, "");
+  const Strings held = invocation.has("all") ? prevent_switchovers(access) : Strings();
+  const int code = on_hosts(invocation, stop_cluster, confirm_quorum_loss);
+  for (const std::string& node : code == kDone ? Strings() : held) {
+    static_cast<void>(access.set_attribute(node, {.name = "standby", .value = std::nullopt}));
+  }
+  return code;
 }
 
 int enable_at_boot(const Invocation& invocation) {

@@ -52,21 +52,22 @@ void DeviceChecks::advance() {
       next_plan_ = next_plan_.value_or(now + kPlanDelay);
     }
   }
-  if (call_ && (!may_query || next_plan_)) {
-    node_.emit(CancelAction{*std::exchange(call_, std::nullopt)});
+  // A query is never cancelled, because that would end the agent host and its other actions.
+  if (!node_.is<InCluster>() || !node_.synced()) {
+    call_.reset();
   }
   if (!may_query) {
     suspicions_.clear();
     return;
   }
   confirm_suspicions();
-  if (next_plan_ && *next_plan_ <= now) {
+  if (next_plan_ && *next_plan_ <= now && !call_) {
     plan();
   }
   if (!next_plan_ && !call_ && !checks_.empty() && checks_.front().due <= now) {
     query(checks_.front());
   }
-  std::optional<TimePoint> next = next_plan_;
+  std::optional<TimePoint> next = call_ ? std::nullopt : next_plan_;
   if (!next && !call_ && !checks_.empty()) {
     next = checks_.front().due;
   }

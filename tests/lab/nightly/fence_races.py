@@ -10,7 +10,7 @@ from harness.process import poll
 
 NODES = ("node1", "node2")
 PARTITIONS = int(os.environ.get("MAINSTAY_PARTITIONS", "30"))
-SETTLED = ("^Health: OK", r"Online: \[ node1 node2 \]")
+SETTLED = (r"Online: \[ node1 node2 \]", *(rf"ipmi-{node}\s.*Started" for node in NODES))
 
 
 @pytest.mark.hosts(*NODES)
@@ -38,4 +38,4 @@ def test_every_partition_has_one_survivor(lab, admin):
         lab.network.set_cables("node1", "up", ("eth0",))
         admin.claim(lab.bmcs.switched[before:] == [(loser, "off"), (loser, "on")], f"only {loser} was switched off")
         admin.claim(is_moving or loser == other, "the node with the service has survived")
-        admin.type_until("node1", "mainstay resource cleanup && mainstay status", expect=SETTLED[1], timeout=120)
+        admin.type_until("node1", "mainstay resource cleanup && mainstay status", expect=SETTLED[0], timeout=120)

@@ -75,6 +75,7 @@ def test_corosync_service(lab, admin):
     admin.type("node2", "systemctl kill --kill-whom=main --signal=SIGKILL corosync")
     admin.type_until("node2", "systemctl is-active corosync", expect="^active$")
     admin.type("node2", "systemctl kill --kill-whom=main --signal=SIGTERM corosync")
+    admin.type_until("node1", "mainstay property set batch-limit=30")  # It succeeds only when node2 has stored it.
     admin.type_until("node2", "mainstay status", expect=ONLINE)
     admin.type_until("node1", "mainstay status", expect=(ONLINE, vip_on("node1")))
 

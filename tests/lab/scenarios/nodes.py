@@ -36,7 +36,8 @@ def test_nodes(lab, admin):
     admin.type("node3", "ip address add 192.168.56.20/24 dev eth1")
     admin.type("node1", "mainstay cib >/tmp/cib.xml")
     twins = "VIP.*Twin|Twin.*VIP"
-    admin.type("node1", f"mainstay -f /tmp/cib.xml resource create Twin ocf:heartbeat:IPaddr2 ip={VIP}", expect=twins)
+    for option, code in (("", 1), ("--force", 0)):
+        admin.type("node1", f"mainstay -f /tmp/cib.xml resource create Twin ocf:heartbeat:IPaddr2 ip={VIP} {option}", code, twins)
     admin.type("node1", "mainstay verify /tmp/cib.xml", code=78, expect=twins)
     taken = r"another machine \([0-9a-f:]+\) also uses 192\.168\.56\.20"
     admin.type("node1", "mainstay resource create Taken ocf:heartbeat:IPaddr2 ip=192.168.56.20 op monitor interval=1s", expect=taken)

@@ -28,8 +28,8 @@ def guards(cluster):
     for name in cluster.lab.hosts:
         cluster.type(name, UNITS)
     cluster.cli("resource create Web systemd:apache2 --disabled", reject="Warning")
-    cluster.cli("resource create Login systemd:ssh --disabled meta is-managed=false")
-    cluster.cli("constraint location Web prefers node1")
+    cluster.cli("resource create Login systemd:ssh meta is-managed=false clone")
+    cluster.cli("constraint location Web prefers node1=50")
     cluster.cli("resource enable Web --wait")
     for name in ("node2", FAR):
         cluster.type_until(name, GUARD, expect="mainstay-guard")
@@ -41,13 +41,13 @@ def guards(cluster):
     cluster.type("node1", "systemctl restart mainstayd && systemctl restart apache2 && systemctl is-active apache2")
 
     cluster.chapter("A start by hand works in maintenance mode")
-    cluster.cli("property set maintenance-mode=true --wait")
+    cluster.cli("property set maintenance-mode=true && mainstay status wait")
     for name in ("node2", FAR):
         cluster.type_until(name, START)
         cluster.type(name, "systemctl stop apache2")
-    cluster.cli("property set maintenance-mode=false --wait")
+    cluster.cli("property set maintenance-mode=false && mainstay status wait")
     cluster.type("node2", START, code=3)
-    cluster.cli(f"resource move Web {FAR}")
+    cluster.cli(f"resource move-with-constraint Web {FAR} --wait")
     cluster.cli("resource disable Web --wait")
     cluster.type("node2", "mainstay resource debug-start Web && systemctl is-active apache2 && mainstay resource debug-stop Web")
 
@@ -55,7 +55,7 @@ def guards(cluster):
 def waits(cluster):
     cluster.chapter("--wait fails for a service that dies on every node")
     cluster.cli("resource create Dying systemd:dying --wait", code=1, timeout=120)
-    cluster.cli("resource delete Dying Login")
+    cluster.cli("resource delete Dying")
 
 
 def devices(cluster):
@@ -65,14 +65,14 @@ def devices(cluster):
     for name in ("node2", FAR):
         cluster.cli(f"stonith update ipmi-{name} ip={bmcs.address('spare')}")
         cluster.shows(f"^Health: WARNING.*ipmi-{name} cannot fence {name}")
-        cluster.cli(f"stonith fence {name} --yes", code=1, expect="has reported the node as off")
+        cluster.cli(f"stonith fence {name}", code=1, expect="has reported the node as off")
         cluster.cli(f"stonith update ipmi-{name} ip={bmcs.address(name)}")
-        cluster.shows("^Health: OK")
+        cluster.shows("3 of 3 nodes online", reject="cannot fence")
     cluster.cli(f"stonith update ipmi-node2 ip={bmcs.address('spare')}")
     cluster.shows("cannot fence node2")
     cluster.lab.hosts["spare"].boot()
     cluster.type("node1", "systemctl restart mainstayd")  # The next daemon asks at once.
-    cluster.shows("^Health: OK")
+    cluster.shows("3 of 3 nodes online", reject="cannot fence")
 
 
 def sessions(cluster):

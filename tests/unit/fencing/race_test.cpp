@@ -28,10 +28,11 @@ struct Race {
   Duration acts_after(int node, int with_service, std::uint64_t random = 0) const {
     const test::Element service = test::primitive("db").meta({{"priority", "10"}});
     const auto state = [&](int id) {
-      const test::Element empty = test::node_state(id, id == node ? test::kOnline : test::kLost);
-      return id == with_service
-                 ? empty.history(service, {{.id = "db_last_0", .task = "start", .call = 2}})
-                 : empty;
+      test::Element empty = test::node_state(id, id == node ? test::kOnline : test::kLost);
+      if (id != with_service) {
+        return empty;
+      }
+      return empty.history(service, {{.id = "db_last_0", .task = "start", .call = 2}});
     };
     const test::Cib cib{
         .epoch = 1,
