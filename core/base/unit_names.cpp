@@ -24,7 +24,7 @@ std::string_view suffix_of(std::string_view name) {
 
 bool is_unit_character(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-         std::string_view(":-_.\\@").find(c) != std::string_view::npos;
+         std::string_view(":-_.\\@").contains(c);
 }
 
 }  // namespace

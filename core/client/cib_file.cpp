@@ -85,6 +85,12 @@ Result<std::string> from_utf16(std::string text, const std::string& path) {
 }  // namespace
 
 Result<std::string> read_cib_text(const std::string& path) {
+  // Pacemaker's tools write in place, under the lock of write_unless_changed().
+  std::error_code ignored;
+  const UniqueFd lock(std::filesystem::is_regular_file(path, ignored)
+                          ? ::open(path.c_str(), O_RDONLY | O_CLOEXEC)
+                          : -1);
+  ::flock(lock.get(), LOCK_SH);
   auto text = read_file(path, kMaxFileSize);
   if (text && (text->starts_with("\xFF\xFE") || text->starts_with("\xFE\xFF"))) {
     return from_utf16(std::move(*text), path);

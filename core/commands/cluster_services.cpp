@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <pugixml.hpp>
+
 #include "core/base/format.h"
 #include "core/base/saved_state.h"
 #include "core/base/text.h"

@@ -182,8 +182,7 @@ BrokenReplicas relied_on(BrokenReplicas replicas, const Providers& after) {
 
 BrokenReplicas promoted_by(const cib::Change& change, const cib_edit::Snapshot& at) {
   const BrokenReplicas broken = broken_replicas(at);
-  const BrokenReplicas needed =
-      broken.empty() ? broken : relied_on(broken, providers_after(change, at));
+  BrokenReplicas needed = broken.empty() ? broken : relied_on(broken, providers_after(change, at));
   if (std::ranges::none_of(needed, &BrokenReplica::is_barred)) {
     return needed;
   }

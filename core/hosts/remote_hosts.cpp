@@ -179,7 +179,8 @@ void tear_down_remote_host(const Invocation& invocation, const cib_edit::RemoteN
   }
   print_warning(
       formatted("the host of node {} was not changed. Run there: systemctl disable --now "
-                "mainstay-remoted && rm /etc/mainstay/remote.key",
+                "mainstay-remoted && rm -f /etc/mainstay/remote.key /etc/mainstay/guarded-units && "
+                "systemctl daemon-reload",
                 node.name));
 }
 

@@ -73,7 +73,7 @@ class RemoteDaemon(unittest.TestCase):
         self.cluster.run("-l", "reboot", "-n", "score", "-v", "7", tool="crm_attribute", on="far1")
         self.assertIn('host="far1" value="7"', self.cluster.run("-Q", "-n", "score", tool="attrd_updater", on="far1").stdout)
         self.assertEqual(self.cluster.run("-l", "reboot", "-N", "far1", "-n", "score", "-Gq", tool="crm_attribute").stdout, "7\n")
-        self.cluster.run("resource", "meta", "A", "note=1", on="far1")
+        self.assertIn("is not allowed", self.cluster.run("resource", "meta", "A", "note=1", on="far1", check=False).stderr)
 
     def tool(self, line, **options):
         return self.cluster.run(*line.split()[1:], tool=line.split()[0], on="far1", **options)

@@ -157,19 +157,24 @@ void Session::on_order(const ApiRequest& request) {
 }
 
 void Session::on_request(const ApiRequest& request) {
-  if (!account_.is_valid()) {
-    log_audit({.user = login_.user,
-               .from = login_.from,
-               .did = "continue the session",
-               .result = "denied",
-               .reason = "the account is locked, has expired or has another password"});
-    answer(request.id, refusal(401, "not logged in, or the session has expired", "log in"));
-    return;
-  }
   auto call = call_for(request);
   if (!call) {
     answer(request.id, refusal(call.error()));
     return;
+  }
+  // PAM takes milliseconds, so the queries of one burst share a check.
+  if (!call->change.empty() || running_.empty() || settings_.clock() >= next_account_check_) {
+    if (!account_.is_valid()) {
+      log_audit({.user = login_.user,
+                 .from = login_.from,
+                 .did = "continue the session",
+                 .result = "denied",
+                 .reason = "the account is locked, has expired or has another password"});
+      answer(request.id, refusal(401, "not logged in, or the session has expired", "log in"));
+      next_account_check_ = {};
+      return;
+    }
+    next_account_check_ = settings_.clock() + std::chrono::seconds(1);
   }
   // The process keeps the groups that the user had at login.
   if (const Status allowed = call->change.empty() ? Done{} : check_membership(login_.user);

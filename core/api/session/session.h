@@ -75,6 +75,7 @@ class Session {
   bool greeted_ = false;
   Login login_;  ///< without the password; no user: it is no person
   AccountWatch account_;
+  TimePoint next_account_check_;
   std::string host_;  ///< the name of a known host
   std::deque<Past> past_;
   std::deque<Waiting> waiting_;

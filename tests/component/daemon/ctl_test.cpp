@@ -118,9 +118,8 @@ TEST_F(Operator, SavesAndPushesOneSection) {
 TEST_F(Operator, WhoWaitsHearsThatItDidNotHappen) {
   EXPECT_THAT(type(dummy("D1")), HasSubstr("resource 'D1' is running on node 'node1'"));
   type("resource unmanage D1");
-  EXPECT_THAT(type("resource disable D1 --wait"),
-              HasSubstr("it is unmanaged, in maintenance mode or stopped"));
-  EXPECT_THAT(type("resource ban D1 node1 --wait"), HasSubstr("is running on node 'node1'"));
+  refuse("resource disable D1 --wait", 1, "it is unmanaged, in maintenance mode or stopped");
+  refuse("resource ban D1 node1 --wait", 1, "is running on node 'node1'");
   type("resource manage D1");
   refuse("resource enable D1 --wait", 1,
          "any node. For details, see 'mainstay status' and 'mainstay explain D1'");

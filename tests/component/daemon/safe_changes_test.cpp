@@ -127,7 +127,9 @@ TEST_F(SafeChanges, RefuseAnEditedFileThatLacksAChangeOfTheCluster) {
     refuse("cluster cib-push " + path(file), 1, "has changed since the file was saved");
     EXPECT_EQ(count("name=\"acknowledged"), 1);
   }
-  type("cluster cib-push --config " + path("equal.xml"));
+  refuse("cluster cib-push --config " + path("equal.xml"), 1,
+         "has changed since the file was saved");
+  type("cluster cib-push --config --force " + path("equal.xml"));
   EXPECT_EQ(count("name=\"acknowledged"), 0);
 }
 

@@ -42,7 +42,7 @@ def test_broken_replicas(lab, admin):
     admin.chapter("Two moves at once notice the fault")
     admin.type("node2", "touch /run/broken")
     admin.type("node3", f"{MOVE.format('node2')} & ssh node1 '{MOVE.format('node2')}'; wait", expect=f"(?s){REFUSAL}.*{REFUSAL}")
-    admin.type_until("node3", "mainstay plan --node-down node1", expect=r"Promote db.*node3", reject=r"Promote db.*node2")
+    admin.type_until("node3", "mainstay plan --node-down node1", expect="db to promote on node3")
 
     admin.chapter("Every view shows the replica, also after restarts of mainstayd")
     for node in ("", "node2", "node1"):

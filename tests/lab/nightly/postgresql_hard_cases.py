@@ -162,7 +162,7 @@ def test_replica_is_not_trusted_after_maintenance(start_postgresql, way):
     cluster.as_postgres("node1", """psql -c "ALTER SYSTEM SET synchronous_standby_names = ''" -c 'SELECT pg_reload_conf()'""")
     cluster.sql("node1", "INSERT INTO written VALUES (1)")
     cluster.lab.hosts["node1"].power_off()
-    cluster.mainstay(way.format("false"), "node2")
+    cluster.run("node2", f"mainstay {way.format('false')} || [ $? = 6 ]")  # The change is durable only after the fencing.
     cluster.wait_for_notice("does not promote the outdated replica on node2", "node2")
     cluster.wait_for_state("node2", "standby", asked="node2")
     assert "Promoted:" not in cluster.run("node2", f"{AWAIT_IDLE} && mainstay status").out

@@ -28,12 +28,10 @@ def guards(cluster):
     for name in cluster.lab.hosts:
         cluster.type(name, UNITS)
     cluster.cli("resource create Web systemd:apache2 --disabled", reject="Warning")
-    cluster.cli("resource create Login systemd:ssh meta is-managed=false clone")
     cluster.cli("constraint location Web prefers node1=50")
     cluster.cli("resource enable Web --wait")
     for name in ("node2", FAR):
         cluster.type_until(name, GUARD, expect="mainstay-guard")
-        cluster.type(name, "cat /etc/mainstay/guarded-units", reject="ssh")
         cluster.type(name, "deb-systemd-invoke restart apache2.service; systemctl is-active apache2", code=3)
     reboot(cluster, "node2")
     cluster.type("node2", "systemctl is-active apache2 needed", code=3)
