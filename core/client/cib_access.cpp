@@ -322,8 +322,12 @@ Status CibAccess::send_edits(const Snapshot& read, const cib::Change& edits,
   cib::Document& changed = whole->cib;
   const Status applied =
       with_same_author(changed, [&] { return changed.apply(edits, origin(), wall_now()); });
-  const auto write_edited = [&] { return write(edited_text(file_, read.cib, changed)); };
-  return applied ? write_unless_changed(file_, read.stamp, write_edited) : applied;
+  if (!applied) {
+    return applied;
+  }
+  const std::string text =
+      edited_text(file_, read.cib, changed);  // It reads the file, so it precedes the lock.
+  return write_unless_changed(file_, read.stamp, [&] { return write(text); });
 }
 
 Result<CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& build,

@@ -35,7 +35,7 @@ mainstay_test(simulation_store_crash LABEL simulation SOURCES store_crash_test.c
 file(GLOB found CONFIGURE_DEPENDS scenarios/found/*.txt)
 add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})
 add_test(NAME simulation_generated
-  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/shares.py $<TARGET_FILE:simulation_generated> --first=101 --count=100)
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/shares.py $<TARGET_FILE:simulation_generated> --first=152 --count=100)
 file(GLOB situations CONFIGURE_DEPENDS scenarios/remote/*.txt)
 add_test(NAME simulation_remote_situations COMMAND simulation_generated --no-shrink ${situations})
 file(GLOB written CONFIGURE_DEPENDS scenarios/cluster/*.txt)

@@ -99,7 +99,6 @@ TEST_F(Program, AcceptsAGuestThatHasNoNodeEntry) {
 TEST_F(Program, WarnsOfAHazardOnceAndKeepsTheExitCodes) {
   ASSERT_EQ(run({"property", "set", "stonith-enabled=false"}), kDone);
   output.report.warnings.clear();
-  EXPECT_EQ(run({"resource", "op", "defaults", "update", "timeout=30ms"}), kFailed);
   EXPECT_EQ(run({"resource", "op", "defaults", "update", "timeout=30ms", "--force"}), kDone);
   EXPECT_THAT(output.report.warnings, testing::Contains(testing::HasSubstr("less than a second")));
   output.report.warnings.clear();
@@ -107,6 +106,7 @@ TEST_F(Program, WarnsOfAHazardOnceAndKeepsTheExitCodes) {
   EXPECT_THAT(output.report.warnings, testing::IsEmpty());
   EXPECT_EQ(run({"verify"}), kDone);
   EXPECT_THAT(output.report.messages, testing::Contains(testing::HasSubstr("notice: op_defaults")));
+  EXPECT_EQ(run({"resource", "op", "defaults", "update", "timeout=40ms"}), kFailed);
 }
 
 TEST_F(Program, AcceptsAnOperationThatTheClusterNeverRuns) {
