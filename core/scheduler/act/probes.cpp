@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/secrets.h"
 #include "core/model/operation_codes.h"
 #include "core/scheduler/act/plan.h"
 #include "core/scheduler/read/xml.h"
@@ -19,6 +20,7 @@ class Probes {
  public:
   explicit Probes(Plan& plan) : plan_(plan), discovery_(plan.state.resources.size()) {
     for (const auto& location : plan.state.locations) {
+      note_remote_scores(location);
       if (location.resource < 0 || location.discovery == "always" ||
           location.role != model::Role::unknown) {
         continue;
@@ -364,7 +366,7 @@ class Probes {
       return false;
     }
     const char mode = mode_of(index, node);
-    if ((is_exclusive(index) && mode != 'e') || mode == 'n') {
+    if ((is_exclusive(index) && mode != 'e') || mode == 'n' || would_leak(index, node)) {
       return false;
     }
     if (waits_for_guest(index, node)) {
@@ -372,6 +374,35 @@ class Probes {
     }
     add_probe(index, node);
     return true;
+  }
+
+  /// A probe gives the parameters to the node. Unlike in Pacemaker, a remote node does not receive
+  /// the secrets of a resource that its locations keep from there.
+  bool would_leak(int index, int node) const {
+    const auto is_secret = [](const auto& each) { return holds_secret(each.first, each.second); };
+    if (!plan_.is_remote(node) || plan_.node(node).of_bundle ||
+        std::ranges::none_of(plan_.resource(index).parameters.on(node), is_secret)) {
+      return false;
+    }
+    bool is_allowed = plan_.state.options.symmetric;
+    for (int owner = index; owner >= 0; owner = plan_.resource(owner).parent) {
+      if (const auto found = remote_scores_.find({owner, node}); found != remote_scores_.end()) {
+        if (found->second == -model::kInfinity) {
+          return true;
+        }
+        is_allowed = true;
+      }
+    }
+    return !is_allowed && !plan_.is_bundled(index);
+  }
+
+  void note_remote_scores(const model::LocationConstraint& location) {
+    for (const auto& [node, score] : location.nodes) {
+      if (plan_.is_remote(node)) {
+        int& lowest = remote_scores_[{location.resource, node}];
+        lowest = location.role == Role::promoted ? lowest : std::min(lowest, score);
+      }
+    }
   }
 
   bool is_inside_bundle(int index) const {
@@ -403,6 +434,8 @@ class Probes {
 
   Plan& plan_;
   std::vector<model::NodeMap<char>> discovery_;
+  /// The lowest score of the locations that name a remote node, by resource and node.
+  std::map<std::pair<int, int>, int> remote_scores_;
   std::map<int, std::vector<int>> probed_instances_;  ///< by anonymous clone and node
 };
 
