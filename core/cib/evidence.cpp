@@ -228,13 +228,14 @@ void assume_unprobed_active(Document& document) {
   document.set_attribute(kUnprobedAreActive, "1");
 }
 
-std::vector<ActiveResource> forget_migration_targets(Document& document,
-                                                     const std::string& source) {
-  std::vector<ActiveResource> targets;
+std::vector<MigrationTarget> forget_migration_targets(Document& document,
+                                                      const std::string& source) {
+  std::vector<MigrationTarget> targets;
   Document::Tree& tree = TreeAccess::of(document);
   for (const pugi::xml_node& history : lrm_resources_of(find_node_state(tree, source))) {
-    const ActiveResource there =
-        active_resource(value_of(last_action_of(history), "migrate_target"), history);
+    const pugi::xml_node last = last_action_of(history);
+    const MigrationTarget there{active_resource(value_of(last, "migrate_target"), history),
+                                last.attribute("op-status").as_int() == model::kOpPending};
     if (!there.node.empty() && there.node != source &&
         !may_run_resource(document, there.node, there.resource)) {
       forget_resource(document, there.node, there.resource);

@@ -66,10 +66,14 @@ std::set<std::string> resources_found_active(const Document& document);
 /// plan.
 void assume_unprobed_active(Document& document);
 
+struct MigrationTarget : ActiveResource {
+  bool is_unfinished = false;  ///< the source has reported no result
+};
 /// Call it before the history of `source` is erased. A live migration from there may have ended
 /// after its target stopped the resource, so the target must be probed again. Returns those
 /// targets.
-std::vector<ActiveResource> forget_migration_targets(Document& document, const std::string& source);
+std::vector<MigrationTarget> forget_migration_targets(Document& document,
+                                                      const std::string& source);
 
 /// A copy of one lrm_resource element.
 struct SavedHistory {

@@ -12,12 +12,13 @@ mainstay_library(controller
     quorum/authority.cpp quorum/contact.cpp quorum/silent_members.cpp quorum/votes.cpp
     storage/configuration_storage.cpp storage/durability.cpp storage/live_migrations.cpp storage/predecessor.cpp
     storage/restart_recorder.cpp
-    clients/clients.cpp clients/data_recorder.cpp clients/fencing_requests.cpp clients/record_keeper.cpp
+    clients/clients.cpp clients/fencing_requests.cpp clients/record_keeper.cpp
     transition/action_budget.cpp transition/former_relations.cpp transition/owed_notifications.cpp transition/scheduler.cpp
     transition/transition.cpp transition/transitions.cpp
     fencing/device_checks.cpp fencing/fencing_coordinator.cpp fencing/latecomers.cpp
     remote/remote_deadlines.cpp remote/remote_policy.cpp remote/remote_sessions.cpp remote/remote_supervisor.cpp
     remote/unit_guards.cpp
+    data/data_recorder.cpp data/primary_checks.cpp
     dc/action_deadlines.cpp dc/announcements.cpp dc/background_plan.cpp dc/dampening_timers.cpp dc/decision_log.cpp
     dc/designated_controller.cpp dc/expected_losses.cpp dc/missing_daemons.cpp dc/outages.cpp dc/plan_input.cpp dc/setback_review.cpp dc/start_retries.cpp
     departure/departure.cpp departure/watchdog_notice.cpp

@@ -111,7 +111,7 @@ Controller::State::State(model::Node self, Replica stored, const std::string& in
       replica_(std::move(stored)),
       inbox_(node_, transport_),
       predecessor_(node_, attributes_.own()),
-      sessions_(node_, local_, migrations_.all(), uuid_of(instance)),
+      sessions_(node_, local_, migrations_.all(), uuid_of(instance), level),
       dc_(node_, fencer_, migrations_.all(), std::move(schedule), uuid_of(instance)),
       departure_(
           node_,
@@ -332,6 +332,9 @@ void Controller::State::settle() {
       return;
     }
     remotes_.review();
+    if (replica_.take_new_doubt()) {
+      dc_.replan();
+    }
     dc_.hold_starts(deadlines_.is_any_uncertain());
     if (node_.is<InCluster>() && node_.synced() && !departure_.has_departed()) {
       fencer_.advance();

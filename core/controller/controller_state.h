@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "core/controller/clients/data_recorder.h"
 #include "core/controller/clients/record_keeper.h"
 #include "core/controller/context/inbox.h"
 #include "core/controller/controller.h"
+#include "core/controller/data/data_recorder.h"
 #include "core/controller/fencing/device_checks.h"
 #include "core/controller/handlers/change_handler.h"
 #include "core/controller/handlers/fencing_handler.h"
@@ -75,11 +75,12 @@ class Controller::State {
   Clients clients_{node_};
   FencingRequests fencing_requests_{node_, clients_};
   RecordKeeper records_{node_, clients_, recorder_};
-  DataRecorder data_{node_, local_, records_};
   UnitGuards unit_guards_{node_, sessions_};
   FencingCoordinator fencer_{node_};
   DeviceChecks device_checks_{node_};
   RemoteSessions sessions_;
+  PrimaryChecks primary_checks_{node_, local_, sessions_};
+  DataRecorder data_{node_, primary_checks_, records_};
   RemoteDeadlines deadlines_{node_};
   RemoteSupervisor remotes_{node_,
                             {replica_, sessions_, deadlines_, contact_, history_, recorder_}};

@@ -28,6 +28,11 @@ struct AgentDetails {
   /// its name has other characters than a-z, 0-9 and '_'.
   void set(std::string_view name, std::string_view value);
   bool is_unfit() const { return !is_fit.value_or(true); }
+  /// Whether a primary keeps its writes if its server crashes; none: the agent has not stated it.
+  std::optional<bool> is_durable() const {
+    const auto found = values.find("survives_crash");
+    return found == values.end() ? std::nullopt : std::optional(found->second == "true");
+  }
   /// "NAME=VALUE" for each pair; empty if there is none.
   std::vector<std::string> lines() const;
 };

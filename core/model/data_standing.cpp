@@ -9,7 +9,7 @@ namespace mainstay::model {
 namespace {
 
 constexpr auto kStandingNames =
-    std::to_array<std::string_view>({"outdated", "accepted", "current", "primary"});
+    std::to_array<std::string_view>({"outdated", "accepted", "current", "primary", "volatile"});
 
 }  // namespace
 
@@ -49,6 +49,12 @@ std::vector<std::string> recorded_primitives(const ClusterState& state, const Re
 bool lacks_data(const NodeState& node, const std::vector<std::string>& recorded) {
   return std::ranges::any_of(recorded, [&node](const std::string& primitive) {
     return data_standing(node, primitive) == DataStanding::outdated;
+  });
+}
+
+bool is_volatile(const NodeState& node, const std::vector<std::string>& recorded) {
+  return std::ranges::any_of(recorded, [&node](const std::string& primitive) {
+    return data_standing(node, primitive) == DataStanding::volatile_primary;
   });
 }
 

@@ -20,7 +20,12 @@ enum class DataStanding : std::uint8_t {
   accepted,  ///< outdated, but an administrator has accepted the loss
   current,   ///< a replica that was fit when the primary last worked
   primary,
+  volatile_primary,  ///< a primary that loses acknowledged writes if its server crashes
 };
+
+constexpr bool is_last_primary(DataStanding standing) {
+  return standing == DataStanding::primary || standing == DataStanding::volatile_primary;
+}
 
 std::string data_standing_attribute(std::string_view primitive);
 std::string_view name_of(DataStanding standing);
@@ -31,5 +36,7 @@ DataStanding data_standing(const NodeState& node, std::string_view primitive);
 std::vector<std::string> recorded_primitives(const ClusterState& state, const Resource& instance);
 /// Whether one of those records forbids a promotion on the node.
 bool lacks_data(const NodeState& node, const std::vector<std::string>& recorded);
+/// Whether one of them shows that the node has lost data if its primary has ended.
+bool is_volatile(const NodeState& node, const std::vector<std::string>& recorded);
 
 }  // namespace mainstay::model

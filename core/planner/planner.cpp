@@ -13,7 +13,7 @@ using Rule = Waits (*)(const Draft&);
 
 /// Each rule sees the waits of those before it.
 // clang-format off
-constexpr std::array<Rule, 17> kRules{
+constexpr std::array<Rule, 18> kRules{
     for_busy_sets,
     for_impossible_actions,
     for_interrupted_actions,
@@ -27,6 +27,7 @@ constexpr std::array<Rule, 17> kRules{
     for_promotions,
     for_migration_targets,
     for_migration_sources,
+    for_forgotten_migrations,
     for_containers,
 
     for_unprobed_resources,

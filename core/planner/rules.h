@@ -32,6 +32,7 @@ Waits for_containers(const Draft& draft);
 
 // migration_sources.cpp
 Waits for_migration_sources(const Draft& draft);
+Waits for_forgotten_migrations(const Draft& draft);
 
 // unprobed_resources.cpp
 Waits for_unprobed_resources(const Draft& draft);

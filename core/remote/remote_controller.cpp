@@ -145,6 +145,7 @@ void RemoteController::refuse(std::uint64_t link, const std::string& reason) {
 
 void RemoteController::end_session(const std::string& reason) {
   out_.emplace_back(controller::CloseLink{std::exchange(link_, 0)});
+  primary_checks_.clear();
   if (std::exchange(is_resumed_, false)) {
     out_.emplace_back(Log{LogLevel::notice,
                           "remote_session_ended",
@@ -221,6 +222,24 @@ void RemoteController::take(const link::Run& message) {
 void RemoteController::on(const controller::OperationFinished& event) {
   if (const auto result = local_.finished(event.outcome, now_.steady, out_)) {
     report(*result, result->action.key);
+  }
+  answer_primary_checks();
+}
+
+void RemoteController::take(const link::CheckPrimary& message) {
+  primary_checks_[message.resource] = {message, local_.next_call()};
+  on(controller::ResourceChanged{message.resource});
+}
+
+void RemoteController::answer_primary_checks() {
+  for (auto each = primary_checks_.begin(); each != primary_checks_.end();) {
+    const auto& [resource, check] = *each;
+    if (local_.last_found_promoted(resource) >= check.since) {
+      send(link_, link::PrimaryWorks{check.request});
+      each = primary_checks_.erase(each);
+    } else {
+      ++each;
+    }
   }
 }
 

@@ -67,6 +67,11 @@ class RemoteController {
     std::string attribute;  ///< of an update
   };
 
+  struct PrimaryCheck {
+    controller::link::CheckPrimary request;
+    std::uint64_t since = 0;  ///< the first call ID that can answer it
+  };
+
   void on(const controller::LinkFrame& event);
   void on(const controller::LinkClosed& event);
   void on(const controller::OperationFinished& event);
@@ -86,6 +91,7 @@ class RemoteController {
   void take(const controller::link::Align& message);
   void take(const controller::link::Adopt& message);
   void take(const controller::link::Hint& message);
+  void take(const controller::link::CheckPrimary& message);
   void take(const controller::link::Release& message);
   void take(const controller::link::Relay& message);
   template <class Other>
@@ -97,6 +103,7 @@ class RemoteController {
   void end_session(const std::string& reason);
   void begin_history(std::string history);
   void report(controller::Message message, const std::string& key = {});
+  void answer_primary_checks();
   void report_attributes();
   void send_reports();
   void save_attributes(std::map<std::string, std::string> values);
@@ -122,7 +129,8 @@ class RemoteController {
   std::deque<Report> reports_;  ///< the first has the number acknowledged_ + 1
   std::uint64_t acknowledged_ = 0;
   std::uint64_t sent_ = 0;
-  std::map<std::string, std::uint64_t> actions_;  ///< see Welcome
+  std::map<std::string, std::uint64_t> actions_;        ///< see Welcome
+  std::map<std::string, PrimaryCheck> primary_checks_;  ///< of this session, by resource
 
   bool is_released_ = false;
   bool is_in_maintenance_ = false;

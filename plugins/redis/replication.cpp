@@ -91,6 +91,8 @@ void report_replication(const agent::ActionContext& context, Session& local,
   if (own["role"] == "master") {
     context.set_summary("primary");
     context.set_detail("connected_replicas", own["connected_slaves"]);
+    // Without the append-only file, the server restarts with its last snapshot.
+    context.set_detail("survives_crash", setting(local, "appendonly") == "yes" ? "true" : "false");
   } else if (own["role"] == "slave") {
     const Verdict verdict = judge_replica(context, local, own, limit);
     context.set_summary(verdict.summary);

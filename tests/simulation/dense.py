@@ -65,6 +65,9 @@ def lost_state(s):
     s.maybe_hide("A", s.pick("node2", outsider))
     s.lines.append(f"+40000ms node1 resource ban A {source}")
     steps = [f"{s.member()} " + s.pick("restart --all", "restart --all", "restart --all", "daemon-crash", "resource refresh")]
+    if "remotes=2" in s.settings and s.random.random() < 0.7:
+        s.lines.insert(0, "setup constraint location A prefers node12=150")
+        steps = [f"{member} power-loss for 1000ms" for member in s.members]
     steps += s.some((0, 1, 1, 2), lambda: s.pick(
         f"{outsider} {s.pick('unreachable', 'daemon-crash', 'daemon-hang', 'power-loss')} for {s.pick(3000, 22000, 70000)}ms",
         f"{s.member()} {s.pick('partition', 'daemon-hang')} for {s.pick(8000, 70000)}ms",

@@ -170,9 +170,9 @@ void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offe
       result.survivors.insert(id);
     }
     result.started[id] = resources_on(offers.at(id), offers);
-    if (!result.quorate && std::ranges::count(result.winners, id) == 0 &&
+    if (!std::ranges::contains(result.winners, id) &&
         has_missed_ring(offers.at(id), result.accepted, lowest_level(offers))) {
-      result.suspects.insert(joiner.name);
+      (result.quorate ? result.suspects_if_unseen : result.suspects).insert(joiner.name);
     }
   }
   result.idle_remotes = agreed_idle_remotes(offers);

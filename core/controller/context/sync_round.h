@@ -30,6 +30,8 @@ struct SyncResult {
   std::set<std::string> fenced;
   /// Joiners that an earlier cluster may have fenced while their resources kept running.
   std::set<std::string> suspects;
+  /// The same for confirmed winners. They know better if they have seen the node before.
+  std::set<std::string> suspects_if_unseen;
   std::map<std::uint32_t, std::vector<std::string>> started;  ///< of joiners; see Offer
   std::map<std::string, std::string> idle_remotes;            ///< see IdleRemotes
   std::set<std::uint32_t> without_store;                      ///< see StoreLost

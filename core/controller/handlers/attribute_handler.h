@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/controller/clients/clients.h"
-#include "core/controller/clients/data_recorder.h"
+#include "core/controller/data/data_recorder.h"
 #include "core/controller/dc/designated_controller.h"
 #include "core/controller/fencing/device_checks.h"
 #include "core/controller/local/attribute_sender.h"

@@ -8,6 +8,7 @@
 #include "core/cib/query.h"
 #include "core/cib/tickets.h"
 #include "core/cib/unfencing.h"
+#include "core/cib/unseen_nodes.h"
 
 namespace mainstay::controller {
 namespace {
@@ -57,6 +58,11 @@ std::vector<DispatchedAction> unconfirmed_notifications(const InFlight& in_fligh
 /// its daemon. The admission of the joiners erases that knowledge.
 std::set<std::string> suspected_joiners(const Replica& replica, const SyncResult& result) {
   std::set<std::string> suspects = result.suspects;
+  if (replica.supports(Feature::unseen_survivors)) {
+    std::ranges::set_intersection(result.suspects_if_unseen,
+                                  cib::unseen_cluster_nodes(replica.document()),
+                                  std::inserter(suspects, suspects.end()));
+  }
   for (const auto& [id, joiner] : result.joiners) {
     if (result.restarts.contains(id) && replica.nodes().is_tracked(id)) {
       suspects.erase(joiner.name);

@@ -103,7 +103,8 @@ void RemoteSessions::review(const std::string& name) {
     names_[peer.link] = name;
     node_.emit(link_to(node_.replica(), name, peer.link));
     node_.emit(SendOnLink{peer.link,
-                          link::to_frame(link::Open{.is_knock = peer.stage == Stage::knocking})});
+                          link::to_frame(link::Open{.level = link_level_,
+                                                    .is_knock = peer.stage == Stage::knocking})});
   }
 }
 
@@ -232,6 +233,7 @@ bool RemoteSessions::take(const std::string& name, const Welcome& welcome) {
   } else {
     peer.stage = Stage::claimed;
     peer.claim = {welcome.life, welcome.session};
+    peer.level = welcome.level;
     node_.send(RemoteConnected{name, with_arrivals(welcome, name, migrations_)});
   }
   return true;
@@ -254,6 +256,7 @@ void RemoteSessions::claimed(const RemoteConnected& claim, bool is_accepted) {
   Peer& peer = found->second;
   peer = {.stage = Stage::holding,
           .link = peer.link,
+          .level = peer.level,
           .received = remote->applied,
           .round = remote->round,
           .since = node_.now().steady};
@@ -283,6 +286,11 @@ bool RemoteSessions::take_in_session(const std::string& name, link::Message& mes
     node_.emit(Relayed{peers_.at(name).link, name, relay->id, std::move(relay->body)});
   } else if (const auto* started = std::get_if<link::Started>(&message)) {
     probe_deleted(name, *started);
+  } else if (const auto* works = std::get_if<link::PrimaryWorks>(&message)) {
+    auto& checks = peers_.at(name).primary_checks;
+    if (const auto sent = checks.find(works->check.resource); sent != checks.end()) {
+      sent->second.is_answered = sent->second.number == works->check.number;
+    }
   } else if (!std::holds_alternative<link::AgentsInstalled>(message)) {
     return false;
   } else if (cib::Change forget = cib::forget_not_installed(node_.cib(), name); !forget.empty()) {
@@ -338,6 +346,22 @@ void RemoteSessions::send(const std::string& name, const link::Message& message)
   if (holds(name)) {
     node_.emit(SendOnLink{peers_.at(name).link, link::to_frame(message)});
   }
+}
+
+bool RemoteSessions::can_check_primary(const std::string& name) const {
+  return holds(name) && peers_.at(name).level > link::kOldestLevel;
+}
+
+bool RemoteSessions::has_confirmed(const std::string& name, const link::CheckPrimary& check) {
+  if (!can_check_primary(name)) {
+    return false;
+  }
+  PrimaryCheck& sent = peers_.at(name).primary_checks[check.resource];
+  if (sent.number != check.number) {
+    sent = {.number = check.number};
+    send(name, check);
+  }
+  return sent.is_answered;
 }
 
 void RemoteSessions::align(const std::string& name) {

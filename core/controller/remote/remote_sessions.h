@@ -19,10 +19,14 @@ namespace mainstay::controller {
 class RemoteSessions {
  public:
   /// `node`, `local` and `migrations` outlive it. `uuid` ends the keys of the probes that it
-  /// orders.
+  /// orders. `level` is the highest protocol level of this daemon.
   RemoteSessions(Context& node, LocalOperations& local, const Migrations& migrations,
-                 std::string uuid)
-      : node_(node), local_(local), migrations_(migrations), uuid_(std::move(uuid)) {}
+                 std::string uuid, int level)
+      : node_(node),
+        local_(local),
+        migrations_(migrations),
+        uuid_(std::move(uuid)),
+        link_level_(supports(level, Feature::data_records) ? link::kLevel : link::kOldestLevel) {}
 
   /// Closes all links. The remote nodes wait for another session.
   void close_all();
@@ -49,17 +53,28 @@ class RemoteSessions {
   /// `all`: cib::managed_units(). Each node receives its part.
   void guard(const model::ManagedUnits& all);
 
+  /// Whether this member holds a session in which it can send link::CheckPrimary.
+  bool can_check_primary(const std::string& name) const;
+  /// Sends the check, unless this session already has it. Returns whether the node has answered.
+  bool has_confirmed(const std::string& name, const link::CheckPrimary& check);
+
   void check(Invariants& invariants) const;
 
  private:
   enum class Stage { closed, knocking, opening, claimed, holding };
+  struct PrimaryCheck {
+    std::uint64_t number = 0;
+    bool is_answered = false;
+  };
   struct Peer {
     Stage stage = Stage::closed;
     std::uint64_t link = 0;
-    std::pair<std::string, std::uint64_t> claim{};  ///< life and session
-    std::uint64_t received = 0;                     ///< the number of the last report
-    bool is_in_maintenance = false;                 ///< as last sent
-    model::ManagedUnits units{};                    ///< the same
+    int level = 0;
+    std::pair<std::string, std::uint64_t> claim{};         ///< life and session
+    std::uint64_t received = 0;                            ///< the number of the last report
+    bool is_in_maintenance = false;                        ///< as last sent
+    model::ManagedUnits units{};                           ///< the same
+    std::map<std::string, PrimaryCheck> primary_checks{};  ///< the last one, by resource
 
     std::uint64_t round = 0;
     TimePoint since{};  ///< the beginning of the round
@@ -87,6 +102,7 @@ class RemoteSessions {
   LocalOperations& local_;
   const Migrations& migrations_;
   std::string uuid_;
+  int link_level_;
   bool controls_ = false;
   bool serves_watchdogs_ = false;
   std::map<std::string, Peer> peers_;

@@ -18,9 +18,18 @@ bool moves_resource(const DispatchedAction& action) {
 }  // namespace
 
 void Evidence::forget_history(const std::string& node) {
-  auto targets = cib::forget_migration_targets(cib_.document(), node);
-  std::erase_if(targets, [this](const auto& target) { return !accepts_actions_(target.node); });
-  cib::mark_unprobed(cib_.document(), targets, model::Erasure::join);
+  for (const cib::MigrationTarget& target : cib::forget_migration_targets(cib_.document(), node)) {
+    if (accepts_actions_(target.node)) {
+      cib::mark_unprobed(cib_.document(), {target}, model::Erasure::join);
+    } else if (target.is_unfinished && cib_.supports(Feature::late_arrivals)) {
+      // The target was fenced first, so it may have booted and received the resource since.
+      cib::record_arrival(cib_.document(), {.node = node,
+                                            .resource = target.resource,
+                                            .agent = target.agent,
+                                            .meta = {{"migrate_target", target.node}}});
+      has_new_doubt_ = true;
+    }
+  }
   cib::forget_node_history(cib_.document(), node);
 }
 

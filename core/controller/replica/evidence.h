@@ -43,12 +43,17 @@ class Evidence {
   Status edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
               const NodeFilter& is_present);
 
+  /// Whether a node that was down may run a resource again, since the last call. No plan has
+  /// foreseen that.
+  bool take_new_doubt() { return std::exchange(has_new_doubt_, false); }
+
  private:
   void replace_history(const std::string& node, std::vector<cib::ActiveResource> active,
                        const std::vector<std::string>& started);
 
   ReplicatedCib& cib_;
   NodeFilter accepts_actions_;
+  bool has_new_doubt_ = false;
 };
 
 }  // namespace mainstay::controller

@@ -157,6 +157,8 @@ class Replica {
   std::vector<OperationResult> take_connection_results() { return parts_->remotes.take_results(); }
   /// The remote nodes that have changed since the last call. This is not replicated state.
   std::set<std::string> take_changed_remotes() { return parts_->remotes.take_changed(); }
+  /// See Evidence::take_new_doubt().
+  bool take_new_doubt() { return parts_->evidence.take_new_doubt(); }
 
   /// A time for housekeeping; changes nothing that can be seen.
   void rest() { parts_->cib.document().rest(); }

@@ -17,6 +17,8 @@ enum class Feature : std::uint8_t {
   chosen_survivor,     ///< the sides of a fence race wait for different times
   data_records,        ///< a primary's node records the replicas that have its data
   device_checks,       ///< a power device that reports a running node as off is not used
+  late_arrivals,       ///< the target of an unfinished migration is fenced after its source
+  unseen_survivors,    ///< a majority also suspects a joiner of having survived fabric fencing
 };
 
 constexpr bool supports(int level, Feature /*feature*/) {

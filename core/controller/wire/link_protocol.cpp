@@ -56,6 +56,15 @@ static void fields(Codec& codec, Hint& hint) {
   codec("resource", hint.resource);
 }
 
+static void fields(Codec& codec, CheckPrimary& check) {
+  codec("resource", check.resource);
+  codec("number", check.number);
+}
+
+static void fields(Codec& codec, PrimaryWorks& works) {
+  fields(codec, works.check);
+}
+
 static void fields(Codec& codec, Refusal& refusal) {
   codec("reason", refusal.reason);
 }

@@ -15,7 +15,8 @@
 namespace mainstay::controller::link {
 
 /// Both sides use the lower of their levels. A later level may add messages and keys.
-inline constexpr int kLevel = 1;
+inline constexpr int kLevel = 2;
+inline constexpr int kOldestLevel = 1;  ///< 0.5.0
 inline constexpr const char* kDefaultPort = "3121";
 /// Each side sends an empty frame this often.
 inline constexpr Duration kHeartbeat{1'000};
@@ -68,6 +69,11 @@ struct Hint {
 };
 /// The connection resource has stopped.
 struct Release {};
+/// Answered by PrimaryWorks when a later monitor has found the resource promoted. Since level 2.
+struct CheckPrimary {
+  std::string resource{};
+  std::uint64_t number = 0;
+};
 
 // From the remote node
 
@@ -85,6 +91,9 @@ struct Started {
   std::vector<std::string> resources{};
 };
 struct AgentsInstalled {};
+struct PrimaryWorks {
+  CheckPrimary check{};
+};
 
 /// A request of a local client (core/ipc), or its reply. An empty request withdraws that id.
 struct Relay {
@@ -93,8 +102,9 @@ struct Relay {
 };
 
 /// The position of a type is its number on the wire: add new types at the end.
-using Message = std::variant<Open, Welcome, Refusal, Resume, Run, Acknowledge, Align, Adopt, Hint,
-                             Release, Superseded, Report, Started, AgentsInstalled, Relay>;
+using Message =
+    std::variant<Open, Welcome, Refusal, Resume, Run, Acknowledge, Align, Adopt, Hint, Release,
+                 Superseded, Report, Started, AgentsInstalled, Relay, CheckPrimary, PrimaryWorks>;
 
 std::string to_frame(const Message& message);
 /// Errors: invalid_input.

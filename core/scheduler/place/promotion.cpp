@@ -223,6 +223,22 @@ void sort_for_promotion(Assignment& work, int clone) {
   work.of(clone).merging = false;
 }
 
+bool has_failed(const Assignment& work, int resource) {
+  return work.resource(resource).failed ||
+         std::ranges::any_of(work.children(resource),
+                             [&](int child) { return has_failed(work, child); });
+}
+
+/// A volatile primary that has ended may have less data than its replicas. It comes last, whatever
+/// its score is.
+void prefer_replicas(Assignment& work, int clone, const std::vector<std::string>& recorded) {
+  std::ranges::stable_partition(work.children(clone), [&](int instance) {
+    const int node = location_of(work, instance, false);
+    return node < 0 || !model::is_volatile(work.node(node), recorded) ||
+           (role_of(work, instance, true) == Role::promoted && !has_failed(work, instance));
+  });
+}
+
 /// Whether a node can be relied on: a guest only once its container has its place.
 bool can_run(const Assignment& work, int node) {
   return work.is_available(node) && (!work.is_guest(node) || host_of(work, node, false) >= 0);
@@ -332,6 +348,9 @@ void choose_roles(Assignment& work, int clone) {
     set_priority(work, clone, instance, recorded);
   }
   sort_for_promotion(work, clone);
+  if (!recorded.empty()) {
+    prefer_replicas(work, clone, recorded);
+  }
   const Resource& r = work.resource(clone);
   const auto& options = work.state.options;
   int promoted = 0;

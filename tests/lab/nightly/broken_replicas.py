@@ -6,6 +6,7 @@ import json
 import pytest
 
 from harness import files
+from harness.remote_cluster import DEBS, FAR, RemoteCluster
 
 NODES = ("node1", "node2", "node3")
 AGENT = """#!/bin/sh
@@ -86,3 +87,27 @@ def test_broken_replicas(lab, admin):
     admin.type("node1", "touch /run/broken && mainstay node unstandby node1 --wait")
     admin.type("node1", "mainstay node standby node2 --force --wait 2>&1", expect="Warning: the broken replica of db-clone on node1")
     admin.type_until("node1", "mainstay status", expect=r"Promoted: \[ node1 \]")
+
+
+@pytest.mark.hosts("node1", "node2", FAR, debs=DEBS)
+def test_primary_on_a_remote_node(lab):
+    cluster = RemoteCluster(lab)
+    for host in lab.hosts.values():
+        files.write(host.root, "/usr/lib/ocf/resource.d/site/Db", AGENT, 0o755)
+    cluster.start()
+    cluster.add_remote()
+    cluster.cli("resource create db ocf:site:Db op monitor interval=2s op monitor interval=1h role=Promoted promotable --disabled")
+    cluster.cli(f"constraint location db-clone rule role=Promoted score=1000 '#uname' eq {FAR}")
+    cluster.cli("resource enable db-clone")
+    cluster.shows(rf"Promoted: \[ {FAR} \]", "Health: OK")
+
+    cluster.chapter("The record follows the replicas, also after the connection has moved")
+    cluster.type_until("node1", f"mainstay node attribute {FAR}", expect="mainstay-data-db=primary")
+    cluster.cli(f"resource move {FAR}")
+    for node in cluster.nodes:
+        cluster.type(node, "touch /run/broken")
+        cluster.type_until("node1", f"mainstay node attribute {node}", expect="mainstay-data-db=outdated")
+
+    cluster.chapter("The cluster waits for the last primary")
+    cluster.cli(f"stonith fence {FAR} --off")
+    cluster.shows("accept-loss db-clone", reject="Promoted: ")

@@ -41,6 +41,8 @@ class Month:
             self.step(f"replication broken by {breakage.title}", lambda: self.break_replication(breakage, switchover, reboot))
         for breakage in self.guide.breakages[:1]:
             self.step(f"loss of the primary after {breakage.title}", lambda: self.lose_primary_of_broken_replica(breakage))
+        if self.guide.ends_persistence:
+            self.step("crash of a primary without persistence", self.crash_volatile_primary)
         if self.guide.elects_with_all:
             self.step("restart without the replica", lambda: self.restart_alone(restart))
         self.step("crash of the primary", lambda: self.crash(self.service.primary(), self.guide.resource), is_planned=False)
@@ -102,6 +104,15 @@ class Month:
         self.service.await_writes()
         self.admin.claim(self.service.primary() == primary, "the last primary has resumed")
         self.service.type(replica, f"primary={primary}; {breakage.repair}; mainstay resource cleanup")
+
+    def crash_volatile_primary(self):
+        """The step counts as planned, so that it may lose no record."""
+        primary = self.service.primary()
+        self.service.type(primary, self.guide.ends_persistence)
+        self.service.type_until(primary, "mainstay node attribute", expect=f"mainstay-data-{self.guide.resource}=volatile")
+        self.service.await_writes()
+        self.crash(primary, self.guide.resource)
+        self.admin.claim(self.service.primary() != primary, "the replica has replaced the primary")
 
     def restart_alone(self, restart):
         primary = self.service.primary()

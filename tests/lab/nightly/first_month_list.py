@@ -46,6 +46,7 @@ class Guide:
     is_synchronous: bool = True         # a power loss loses no acknowledged record
     elects_with_all: bool = False       # after a restart, there is no primary until all instances run
     may_diverge: bool = False           # the former primary may require the section "Recover from replication error 1236"
+    ends_persistence: str = ""          # after this command, the primary loses writes in a crash
 
 
 REQUEST = "curl --silent --fail --max-time 1 --output /dev/null http://192.168.56.10/?record=$n"
@@ -123,7 +124,7 @@ REDIS = Guide(
           r"'NR == 1 { saved = /^\(integer\) 1/ } NR == 2 { copied = /^\(integer\) 1/ } /connected_slaves:0/ { alone = 1 } "
           "END { exit !(saved && (copied || alone)) }'",
     read=f"{REDIS_CLIENT} SMEMBERS written",
-    kill="kill -KILL $(cat /run/redis/redis-server.pid)",
+    kill="kill -KILL $(cat /run/redis/redis-server.pid)", ends_persistence=f"{LOCAL_REDIS} CONFIG SET appendonly no",
     rejoin="Rejoin a failed primary")
 
 DRBD = Guide(

@@ -69,15 +69,16 @@ int monitor_code(World& world, const Node& node, const std::string& resource) {
 
 /// Like a real replica, this one is also unfit without a primary.
 Args details_of(World& world, const Node& node) {
-  const auto has_primary = [](const Node& each) {
-    const auto service = each.services.find(kPromotable);
-    return service != each.services.end() && service->second.promoted;
+  const auto has_primary = [](const Node* each) {
+    const auto service = each->services.find(kPromotable);
+    return service != each->services.end() && service->second.promoted;
   };
-  if (has_primary(node)) {
-    return {"summary=primary"};
+  if (has_primary(&node)) {
+    return {"summary=primary",
+            formatted("survives_crash={}", world.scenario.setting("fitness") != "volatile")};
   }
   const bool is_fit =
-      !node.suffers(Fault::replication_broken) && std::ranges::any_of(world.nodes, has_primary);
+      !node.suffers(Fault::replication_broken) && std::ranges::any_of(world.machines, has_primary);
   return {formatted("fit_for_promotion={}", is_fit)};
 }
 

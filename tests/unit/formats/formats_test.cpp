@@ -433,7 +433,8 @@ TEST(Formats, Links) {
             link::Run{full_action()}, link::Acknowledge{1}, link::Align{{"a"}, {"b"}, true},
             link::Adopt{"name", true, "value", true}, link::Hint{"A"}, link::Release{},
             link::Superseded{}, link::Report{1, "\xff"}, link::Started{{"A"}},
-            link::AgentsInstalled{}, link::Relay{1, "body"}})) {
+            link::AgentsInstalled{}, link::Relay{1, "body"}, link::CheckPrimary{"A", 1},
+            link::PrimaryWorks{{"A", 1}}})) {
     recording.add(link::to_frame(message));
   }
   recording.compare_with("links");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps the data records (core/model/data_standing.h) of the resources that are promoted here.
+// Keeps the data records (core/model/data_standing.h) of the primaries that this member can check.
 //
 // A replica also becomes unfit when its primary fails, and must then stay promotable. So a change
 // is recorded only after a later run of the primary's monitor has found it working.
@@ -17,14 +17,14 @@
 
 #include "core/cib/data_records.h"
 #include "core/controller/clients/record_keeper.h"
-#include "core/controller/local/local_operations.h"
+#include "core/controller/data/primary_checks.h"
 
 namespace mainstay::controller {
 
 class DataRecorder {
  public:
-  DataRecorder(Context& node, LocalOperations& local, const RecordKeeper& agent_records)
-      : node_(node), local_(local), agent_records_(agent_records) {}
+  DataRecorder(Context& node, PrimaryChecks& checks, const RecordKeeper& agent_records)
+      : node_(node), checks_(checks), agent_records_(agent_records) {}
 
   /// For each attribute that the replica has applied.
   void note(const NodeAttribute& update);
@@ -32,10 +32,16 @@ class DataRecorder {
   void advance();
 
  private:
+  /// The details of an instance that matter here.
+  struct Report {
+    std::optional<bool> is_fit = {};
+    std::optional<bool> is_durable = {};
+    bool operator==(const Report&) const = default;
+  };
   struct Watch {
-    std::map<std::string, bool> fitness = {};  ///< by node, as its agent reports it
+    std::map<std::string, Report> reports = {};  ///< by node; none is empty
     cib::Change pending = {};
-    std::uint64_t since = 0;  ///< the first call ID that can confirm that change
+    PrimaryChecks::Check check = {};  ///< confirms that change
     bool is_sent = false;
     std::string agent_record = {};  ///< its value when the data record began
     bool has_given_score = false;   ///< since the instance started here
@@ -48,15 +54,18 @@ class DataRecorder {
   void read_fitness();
   void review(const std::string& primitive, Watch& watch);
   bool is_obsolete(const std::string& primitive, Watch& watch, const cib::DataRecord& record) const;
-  cib::Change change_of(const std::string& primitive, const Watch& watch,
-                        const cib::DataRecord& record) const;
+  std::string primary_in_charge(const std::string& primitive, const Watch& watch,
+                                const cib::DataRecord& record) const;
+  cib::Change change_of(const std::string& primitive, const std::string& primary,
+                        const Watch& watch, const cib::DataRecord& record) const;
   model::DataStanding standing_of(const std::string& node, const std::string& primitive,
-                                  const Watch& watch, model::DataStanding recorded) const;
+                                  const Report& report, model::DataStanding recorded,
+                                  bool is_monitored) const;
   void give_score(const std::string& primitive, Watch& watch, const cib::DataRecord& record);
-  bool is_confirmed(const std::string& primitive, const Watch& watch) const;
+  static Report report_of(const Watch& watch, const std::string& node);
 
   Context& node_;
-  LocalOperations& local_;
+  PrimaryChecks& checks_;
   const RecordKeeper& agent_records_;
   cib::DataRecords records_;
   std::map<std::string, Watch> watches_;  ///< by primitive

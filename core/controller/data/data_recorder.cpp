@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/clients/data_recorder.h"
+#include "core/controller/data/data_recorder.h"
 
 #include <algorithm>
 #include <ranges>
@@ -58,7 +58,7 @@ void DataRecorder::advance() {
     if (must_review) {
       review(primitive, watch);
     }
-    if (!watch.pending.empty() && !watch.is_sent && is_confirmed(primitive, watch)) {
+    if (!watch.pending.empty() && !watch.is_sent && checks_.has_passed(watch.check)) {
       watch.is_sent = true;
       node_.note(LogLevel::notice, "data_record_changed",
                  "recording which nodes have the data of the primary", {{"resource", primitive}});
@@ -75,30 +75,35 @@ void DataRecorder::note(const NodeAttribute& update) {
   const model::PrivateAttributes report{{update.node, {{update.name, update.value.value_or("")}}}};
   for (const auto& [instance, details] : model::details_on(report, update.node)) {
     const auto watch = watches_.find(instance);
-    const bool is_known = watch != watches_.end() && watch->second.fitness.contains(update.node);
-    const auto known =
-        is_known ? std::optional(watch->second.fitness.at(update.node)) : std::nullopt;
+    const Report known = watch == watches_.end() ? Report() : report_of(watch->second, update.node);
     has_fitness_changed_ =
-        has_fitness_changed_ || (known != details.is_fit && !instance.contains(':'));
+        has_fitness_changed_ ||
+        (known != Report{details.is_fit, details.is_durable()} && !instance.contains(':'));
   }
 }
 
+DataRecorder::Report DataRecorder::report_of(const Watch& watch, const std::string& node) {
+  const auto found = watch.reports.find(node);
+  return found == watch.reports.end() ? Report() : found->second;
+}
+
 void DataRecorder::read_fitness() {
-  std::map<std::string, std::map<std::string, bool>> reported;
+  std::map<std::string, std::map<std::string, Report>> reported;
   for (const std::string& primitive : records_ | std::views::keys) {
     reported[primitive];
   }
-  const model::PrivateAttributes& reports = node_.attributes().private_values();
-  for (const std::string& node : reports | std::views::keys) {
-    for (const auto& [instance, details] : model::details_on(reports, node)) {
-      if (details.is_fit && !instance.contains(':')) {
-        reported[instance][node] = *details.is_fit;
+  const model::PrivateAttributes& all = node_.attributes().private_values();
+  for (const std::string& node : all | std::views::keys) {
+    for (const auto& [instance, details] : model::details_on(all, node)) {
+      if (const Report report{details.is_fit, details.is_durable()};
+          report != Report() && !instance.contains(':')) {
+        reported[instance][node] = report;
       }
     }
   }
   std::erase_if(watches_, [&](const auto& each) { return !reported.contains(each.first); });
-  for (auto& [primitive, fitness] : reported) {
-    watches_[primitive].fitness = std::move(fitness);
+  for (auto& [primitive, reports] : reported) {
+    watches_[primitive].reports = std::move(reports);
   }
 }
 
@@ -113,20 +118,21 @@ void DataRecorder::review(const std::string& primitive, Watch& watch) {
     return;
   }
   give_score(primitive, watch, record);
-  cib::Change change = change_of(primitive, watch, record);
-  if (change == watch.pending) {
+  const std::string primary = primary_in_charge(primitive, watch, record);
+  cib::Change change =
+      primary.empty() ? cib::Change() : change_of(primitive, primary, watch, record);
+  if (change == watch.pending && (change.empty() || primary == watch.check.node)) {
     return;
   }
   watch.pending = std::move(change);
-  watch.since = local_.next_call();
   watch.is_sent = false;
-  if (!watch.pending.empty() && local_.last_found_promoted(primitive)) {
-    node_.emit(local_.changed(primitive, node_.now().steady));
+  if (!watch.pending.empty()) {
+    watch.check = checks_.begin(primary, primitive);
   }
 }
 
-/// A remote node keeps no record, so the record of an earlier primary would become false. An agent
-/// that has changed its own record has either checked the replicas, or was told to accept a loss.
+/// An agent that has changed its own record has either checked the replicas, or was told to accept
+/// a loss.
 bool DataRecorder::is_obsolete(const std::string& primitive, Watch& watch,
                                const cib::DataRecord& record) const {
   if (record.empty()) {
@@ -137,45 +143,66 @@ bool DataRecorder::is_obsolete(const std::string& primitive, Watch& watch,
   if (watch.agent_record.empty()) {
     watch.agent_record = own.value;
   }
-  const auto has_remote_primary = [&](const std::string& node) {
-    return node_.remotes().is_remote(node) && has_primary(node_.cib(), node, primitive);
-  };
   const auto is_managed = [&](const std::string& node) {
     return node_.settings().is_managed(node, primitive);
   };
   const auto nodes = record | std::views::keys;
   return !cib::has_resource(node_.cib(), primitive) ||
-         std::ranges::any_of(nodes, has_remote_primary) ||
          (own.value != watch.agent_record && own.is_durable &&
           std::ranges::all_of(nodes, is_managed));
 }
 
-/// Empty unless this node has the only primary.
-cib::Change DataRecorder::change_of(const std::string& primitive, const Watch& watch,
-                                    const cib::DataRecord& record) const {
-  const std::string& self = node_.self().name;
-  if (!has_primary(node_.cib(), self, primitive)) {
-    return {};
+/// Empty unless this member is in charge of a node that has a primary.
+std::string DataRecorder::primary_in_charge(const std::string& primitive, const Watch& watch,
+                                            const cib::DataRecord& record) const {
+  const auto is_primary = [&](const std::string& node) {
+    return checks_.is_in_charge_of(node) && has_primary(node_.cib(), node, primitive);
+  };
+  if (is_primary(node_.self().name)) {
+    return node_.self().name;
   }
+  // A primary need not report details, so the first record must find it among all remote nodes.
+  const auto among = [&](const auto& by_node) {
+    const auto nodes = by_node | std::views::keys;
+    const auto found = std::ranges::find_if(nodes, is_primary);
+    return found == nodes.end() ? std::string() : *found;
+  };
+  return !record.empty()         ? among(record)
+         : watch.reports.empty() ? ""
+                                 : among(node_.remotes().all());
+}
+
+/// Empty if there is another primary.
+cib::Change DataRecorder::change_of(const std::string& primitive, const std::string& primary,
+                                    const Watch& watch, const cib::DataRecord& record) const {
   const model::RecordView own = agent_records_.view_of(primitive);
-  if (!own.value.empty() && own.is_managed) {
-    return record.empty() || !own.is_durable ? cib::Change{}
-                                             : cib::Change{cib::data_record_removal(primitive)};
+  const bool has_own_record = !own.value.empty() && own.is_managed;
+  if (has_own_record || !checks_.can_check(primary)) {
+    const bool is_due = !record.empty() && (!has_own_record || own.is_durable);
+    return is_due ? cib::Change{cib::data_record_removal(primitive)} : cib::Change{};
   }
   cib::DataRecord wanted = record;
-  for (const std::string& node : watch.fitness | std::views::keys) {
-    wanted.try_emplace(node, DataStanding::outdated);
+  for (const auto& [node, report] : watch.reports) {
+    if (report.is_fit) {
+      wanted.try_emplace(node, DataStanding::outdated);
+    }
   }
-  wanted.erase(self);
+  wanted.erase(primary);
+  const bool is_monitored = checks_.is_monitored(primary, primitive);
   for (auto& [node, standing] : wanted) {
     if (has_primary(node_.cib(), node, primitive)) {
       return {};
     }
-    standing =
-        own.value.empty() ? standing_of(node, primitive, watch, standing) : DataStanding::outdated;
+    standing = own.value.empty()
+                   ? standing_of(node, primitive, report_of(watch, node), standing, is_monitored)
+                   : DataStanding::outdated;
   }
   if (!wanted.empty()) {
-    wanted[self] = DataStanding::primary;
+    const bool was_volatile =
+        record.contains(primary) && record.at(primary) == DataStanding::volatile_primary;
+    wanted[primary] = report_of(watch, primary).is_durable.value_or(!was_volatile)
+                          ? DataStanding::primary
+                          : DataStanding::volatile_primary;
   }
   std::erase_if(wanted, [&](const auto& each) {
     return record.contains(each.first) && record.at(each.first) == each.second;
@@ -184,19 +211,20 @@ cib::Change DataRecorder::change_of(const std::string& primitive, const Watch& w
 }
 
 /// No monitor checks a replica in maintenance mode. The restart of a daemon changes nothing, and an
-/// accepted loss lasts for the transition that promotes the replica.
+/// accepted loss lasts for the transition that promotes the replica. `is_monitored`: the primary
+/// is.
 DataStanding DataRecorder::standing_of(const std::string& node, const std::string& primitive,
-                                       const Watch& watch, DataStanding recorded) const {
+                                       const Report& report, DataStanding recorded,
+                                       bool is_monitored) const {
   const auto is_node = [&](const auto& each) { return each.second.name == node; };
-  const bool is_in_maintenance = node_.is_in_maintenance(node) ||
-                                 (node_.settings().unmanaged_resources().contains(primitive) &&
-                                  !local_.last_found_promoted(primitive));
-  if (!is_in_maintenance && recorded != DataStanding::primary &&
+  const bool is_in_maintenance =
+      node_.is_in_maintenance(node) ||
+      (node_.settings().unmanaged_resources().contains(primitive) && !is_monitored);
+  if (!is_in_maintenance && !model::is_last_primary(recorded) &&
       std::ranges::any_of(node_.nodes().lost(), is_node)) {
     return recorded;
   }
-  const auto report = watch.fitness.find(node);
-  if (report != watch.fitness.end() && report->second && !is_in_maintenance &&
+  if (report.is_fit.value_or(false) && !is_in_maintenance &&
       has_instance(node_.cib(), node, primitive)) {
     return DataStanding::current;
   }
@@ -210,7 +238,7 @@ void DataRecorder::give_score(const std::string& primitive, Watch& watch,
   const auto own = record.find(self);
   watch.has_given_score = watch.has_given_score && has_instance(node_.cib(), self, primitive);
   if (own == record.end() || watch.has_given_score || !node_.is_idle() ||
-      (own->second != DataStanding::primary && own->second != DataStanding::accepted) ||
+      (!model::is_last_primary(own->second) && own->second != DataStanding::accepted) ||
       !has_instance(node_.cib(), self, primitive) || node_.is_in_maintenance(self)) {
     return;
   }
@@ -228,12 +256,6 @@ void DataRecorder::give_score(const std::string& primitive, Watch& watch,
   }
   watch.has_given_score = true;
   node_.send(NodeAttribute{self, name, std::to_string(score)});
-}
-
-/// Without a monitor, the history is the only evidence. It holds if no action is due.
-bool DataRecorder::is_confirmed(const std::string& primitive, const Watch& watch) const {
-  const std::optional<std::uint64_t> call = local_.last_found_promoted(primitive);
-  return call ? *call >= watch.since : node_.is_idle();
 }
 
 }  // namespace mainstay::controller
