@@ -132,7 +132,8 @@ Strings promoted_on(const model::ClusterState& state, const Strings& nodes) {
   return resources;
 }
 
-/// After the failure of a promoted instance, its agent may choose any replica.
+/// After the failure of a promoted instance, its agent may choose any replica. If the record bars
+/// that replica, the failure may hit the only copy of the data.
 forecast::BrokenReplicas replicas_at_risk(const forecast::Situation& cluster,
                                           const model::Resource* failed,
                                           const forecast::Forecast& result) {
@@ -143,11 +144,17 @@ forecast::BrokenReplicas replicas_at_risk(const forecast::Situation& cluster,
           : "";
   forecast::BrokenReplicas replicas = cluster.broken;
   std::erase_if(replicas, [&](const forecast::BrokenReplica& replica) {
-    const bool may_be_chosen =
-        replica.clone == clone && !replica.is_barred() && !replica.allows_data_loss;
-    return !may_be_chosen && forecast::relied_on({replica}, result.after).empty();
+    const bool is_needed = replica.clone == clone && !replica.allows_data_loss;
+    return !is_needed && forecast::relied_on({replica}, result.after).empty();
   });
   return replicas;
+}
+
+std::string refusal_for(const forecast::BrokenReplicas& replicas) {
+  return std::ranges::all_of(replicas, &forecast::BrokenReplica::is_barred)
+             ? formatted("{} could not replace the primary. Repair the replication, or use --force",
+                         forecast::replicas_text(replicas))
+             : forecast::promotion_refusal_text(replicas);
 }
 
 }  // namespace
@@ -229,7 +236,7 @@ Result<DrillPlan> plan_drill(const forecast::Situation& cluster, DrillTarget tar
   plan.is_inapplicable = !plan.obstacle.empty();
   plan.broken = replicas_at_risk(cluster, instance, *result);
   if (plan.obstacle.empty() && !plan.broken.empty() && !is_forced) {
-    plan.obstacle = forecast::promotion_refusal_text(plan.broken);
+    plan.obstacle = refusal_for(plan.broken);
   }
   if (plan.obstacle.empty()) {
     plan.obstacle = instance != nullptr && !is_monitored(*instance)

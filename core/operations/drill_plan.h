@@ -17,7 +17,7 @@ struct DrillPlan {
   std::string obstacle = {};      ///< why the drill must not run; empty: it may
   /// The obstacle is no fault of the cluster: the drill must run on another node, for example.
   bool is_inapplicable = false;
-  forecast::BrokenReplicas broken = {};  ///< those that the drill may promote
+  forecast::BrokenReplicas broken = {};  ///< those that the drill may need as the primary
 };
 
 /// Why no drill may run now; empty if the cluster is healthy.

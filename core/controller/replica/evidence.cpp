@@ -20,7 +20,8 @@ bool moves_resource(const DispatchedAction& action) {
 void Evidence::forget_history(const std::string& node) {
   for (const cib::MigrationTarget& target : cib::forget_migration_targets(cib_.document(), node)) {
     if (accepts_actions_(target.node)) {
-      cib::mark_unprobed(cib_.document(), {target}, model::Erasure::join);
+      const cib::ActiveResource& there = target;
+      cib::mark_unprobed(cib_.document(), {there}, model::Erasure::join);
     } else if (target.is_unfinished && cib_.supports(Feature::late_arrivals)) {
       // The target was fenced first, so it may have booted and received the resource since.
       cib::record_arrival(cib_.document(), {.node = node,

@@ -44,9 +44,9 @@ class GatedCluster(RemoteCluster):
         lines = [(line.split(" ", 1), host.name) for host in self.running() for line in host.run(f"cat {LOG}").out.splitlines()]
         return [f"{text} {name}" for (_, text), name in sorted(lines) if " probe " not in text]
 
-    def pass_a_transition(self):
+    def pass_a_transition(self, code=0):
         """An unrelated resource starts. The DC has therefore seen all earlier changes, and a slow action has not delayed it."""
-        self.cli("resource create Unrelated ocf:heartbeat:Dummy")
+        self.cli("resource create Unrelated ocf:heartbeat:Dummy", code=code)
         self.type_until(self.shell, "mainstay status", expect=r"Unrelated.*Started", timeout=40)
 
     def assert_in_order(self, *expected):

@@ -184,7 +184,7 @@ def test_forced_survivor_keeps_its_configuration(cluster, is_diverged):
     cluster.cli("cluster start")
     cluster.type_until("node2", "mainstay status", expect="WITHOUT quorum")
     cluster.cli("quorum unblock --force")
-    cluster.cli(f"resource create Db {GATED}")
+    cluster.cli(f"resource create Db {GATED}", code=6)
     cluster.await_boot("node1")
     cluster.shows("Db.*Started node2", "may be outdated")
     cluster.type("node1", "mainstay cluster start")

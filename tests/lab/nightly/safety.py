@@ -88,7 +88,7 @@ def fenced_node_returns(lab, admin):
 def failed_writes(lab, admin):
     for node in ("node2", "node3"):
         admin.type(node, f"cat /dev/zero >{STORE}/filler", code=1)
-    admin.type("node1", "mainstay resource create Acked ocf:heartbeat:Dummy", expect=MAY_BE_LOST)
+    admin.type("node1", "mainstay resource create Acked ocf:heartbeat:Dummy", code=6, expect=MAY_BE_LOST)
     admin.type("node1", "mainstay status", expect=("node2.*No space left", "node3.*No space left"))
     admin.type("node2", f"rm {STORE}/filler")
     admin.type_until("node2", f"grep -c Acked {STORE}/cib/cib.xml")
