@@ -320,7 +320,7 @@ Status CibAccess::send_edits(const Snapshot& read, const cib::Change& edits,
     return whole.error();
   }
   cib::Document& changed = whole->cib;
-  const Status applied =
+  Status applied =
       with_same_author(changed, [&] { return changed.apply(edits, origin(), wall_now()); });
   if (!applied) {
     return applied;
