@@ -246,6 +246,52 @@ void find_fence_addresses(Strings& found, const std::vector<Definition>& resourc
   }
 }
 
+/// The cluster takes the success of these actions for a fencing.
+void find_false_fencing(Strings& found, const Definition& resource) {
+  for (const char* name : {"pcmk_reboot_action", "pcmk_off_action"}) {
+    if (const std::string action = resource.parameter(name);
+        resource.agent.standard == "stonith" &&
+        cib::is_one_of(action, {"list", "list-status", "metadata", "monitor", "on", "status",
+                                "validate-all"})) {
+      found.push_back(
+          formatted("fence device '{}' has {}={}, so it reports a fencing although the "
+                    "node keeps running. Remove that parameter",
+                    id_of(resource.element), name, action));
+    }
+  }
+}
+
+/// The machine that a BMC controls. Empty for other devices, which select it by the target.
+std::string machine_of(const Definition& device) {
+  const std::string& type = device.agent.type;
+  const std::string address = device.parameter(device.parameter("ip").empty() ? "ipaddr" : "ip");
+  const bool is_bmc = cib::is_one_of(type, {"fence_idrac", "fence_imm", "fence_ipmilan",
+                                            "fence_ipmilanplus", "fence_redfish"}) ||
+                      type.starts_with("fence_ilo");
+  return !is_bmc || address.empty() || device.is_disabled()
+             ? ""
+             : formatted("{} {} {} {}", address, device.parameter("ipport"),
+                         device.parameter("target"), device.parameter("systems_uri"));
+}
+
+void find_shared_machines(Strings& found, const std::vector<Definition>& resources) {
+  std::map<std::string, const Definition*> first_of_machine;
+  for (const Definition& device : resources) {
+    const std::string machine = machine_of(device);
+    const std::string targets = device.parameter("pcmk_host_list");
+    if (machine.empty() || targets.empty()) {
+      continue;
+    }
+    const Definition& first = *first_of_machine.try_emplace(machine, &device).first->second;
+    if (first.parameter("pcmk_host_list") != targets) {
+      found.push_back(
+          formatted("fence devices '{}' and '{}' control the same machine for different nodes, "
+                    "so one of them powers off the wrong node. Correct its address",
+                    id_of(first.element), id_of(device.element)));
+    }
+  }
+}
+
 struct Findings {
   std::map<std::string, SharedObject> shared;
   Strings dangers = {};
@@ -258,7 +304,9 @@ Findings findings_in(const cib::Document& cib) {
   Findings found{shared_objects(resources)};
   for (const Definition& resource : resources) {
     find_resource_hazards(found.dangers, resource);
+    find_false_fencing(found.dangers, resource);
   }
+  find_shared_machines(found.dangers, resources);
   find_fence_addresses(found.dangers, resources);
   find_short_timeouts(found.dangers, cib, resources);
   check_quorum_policy(found.dangers, cib, resources);

@@ -94,8 +94,14 @@ Device as_on_node(Device device, const std::string& node) {
   return device;
 }
 
+/// Only these parameters choose the machine. A new timeout or password repairs nothing.
 std::string distrust_of(const Device& device) {
-  return cib::parameters_digest(device.parameters, Duration{0}, Duration{0});
+  model::Values machine;
+  for (const char* name : {"ip", "ipaddr", "ipport", "pcmk_host_argument", "pcmk_host_map", "plug",
+                           "port", "systems_uri", "target", "uuid"}) {
+    machine[name] = parameter(device, name);
+  }
+  return cib::parameters_digest(machine, Duration{0}, Duration{0});
 }
 
 std::string query_of(const Device& device) {

@@ -68,6 +68,23 @@ TEST(Hazards, AResourceThatTheClusterRequires) {
       ElementsAre(HasSubstr("the address of fence device 'F'")));
 }
 
+TEST(Hazards, AFencingThatHitsNoNodeOrTheWrongOne) {
+  const auto device = [](const std::string& id, const std::string& type, const std::string& target,
+                         const test::NvPair& more) {
+    return test::primitive(id, "stonith:" + type)
+        .params({{"ip", "10.0.0.1"}, {"pcmk_host_list", target}, more});
+  };
+  const test::Element first = device("A", "fence_ipmilan", "node1", {"pcmk_reboot_action", "off"});
+  EXPECT_THAT(hazards_of({first, device("B", "fence_ipmilan", "node2", {"lanplus", "1"})}),
+              ElementsAre(HasSubstr("'A' and 'B' control the same machine")));
+  EXPECT_THAT(hazards_of({first, device("B", "fence_ipmilan", "node2", {"ipport", "6230"}),
+                          device("C", "fence_virsh", "node2", {"plug", "vm"}),
+                          device("D", "fence_redfish", "node1", {"ssl", "1"})}),
+              IsEmpty());
+  EXPECT_THAT(hazards_of({device("A", "fence_virsh", "node1", {"pcmk_off_action", "status"})}),
+              ElementsAre(HasSubstr("pcmk_off_action=status, so it reports a fencing")));
+}
+
 TEST(Hazards, AReplicatedDatabaseBelowItsSupervisor) {
   const auto promotable = [](const test::Element& primitive) {
     return test::clone("C", primitive).meta({{"promotable", "true"}});
