@@ -223,19 +223,25 @@ void sort_for_promotion(Assignment& work, int clone) {
   work.of(clone).merging = false;
 }
 
-bool has_failed(const Assignment& work, int resource) {
-  return work.resource(resource).failed ||
-         std::ranges::any_of(work.children(resource),
-                             [&](int child) { return has_failed(work, child); });
+template <typename Test>
+bool holds_for_any_part(const Assignment& work, int resource, const Test& test) {
+  return test(resource) || std::ranges::any_of(work.children(resource), [&](int child) {
+           return holds_for_any_part(work, child, test);
+         });
 }
 
-/// A volatile primary that has ended may have less data than its replicas. It comes last, whatever
-/// its score is.
+/// A volatile primary has saved its data in a clean stop. After a failure it may have less than its
+/// replicas, so it comes last, whatever its score is.
 void prefer_replicas(Assignment& work, int clone, const std::vector<std::string>& recorded) {
   std::ranges::stable_partition(work.children(clone), [&](int instance) {
     const int node = location_of(work, instance, false);
-    return node < 0 || !model::is_volatile(work.node(node), recorded) ||
-           (role_of(work, instance, true) == Role::promoted && !has_failed(work, instance));
+    if (node < 0 || !model::is_volatile(work.node(node), recorded)) {
+      return true;
+    }
+    const bool is_promoted = role_of(work, instance, true) == Role::promoted;
+    return !holds_for_any_part(work, instance, [&](int part) {
+      return work.resource(part).failed || (!is_promoted && work.node(node).failures_of(part) > 0);
+    });
   });
 }
 
