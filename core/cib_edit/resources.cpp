@@ -23,6 +23,15 @@
 namespace mainstay::cib_edit {
 namespace {
 
+Expectation expectation_after(const std::string& id, const Options& meta) {
+  const auto role = meta.find("target-role");
+  if (role == meta.end() || role->second.empty()) {
+    return {id};
+  }
+  return {id, model::parse_role(role->second) == model::Role::stopped ? Expectation::Kind::stopped
+                                                                      : Expectation::Kind::runs};
+}
+
 Strings ids_below(const pugi::xml_node& element) {
   Strings ids = {id_of(element)};
   for (const pugi::xml_node child : element.children()) {
@@ -223,7 +232,7 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
                 arguments.meta);
   const Strings shared = newly_shared_addresses(cib, change.edits);
   change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
-  change.expected = {{arguments.id}};
+  change.expected = {expectation_after(arguments.id, arguments.meta)};
   return change;
 }
 
@@ -239,7 +248,7 @@ Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const O
     const Strings misplaced = misplaced_clone_options(resource, values);
     change.warnings.insert(change.warnings.end(), misplaced.begin(), misplaced.end());
     assign_values(change, fresh, resource, "meta_attributes", id + "-meta_attributes", values);
-    change.expected.push_back({id});
+    change.expected.push_back(expectation_after(id, values));
   }
   return change;
 }

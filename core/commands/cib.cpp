@@ -393,11 +393,9 @@ constexpr auto kDescriptionCommands = command_table({
      describe_element},
 });
 
-constexpr auto kConfigOnly =
-    std::to_array<OptionSpec>({{"--config",
-                                "Use only the configuration section, like scope=configuration. A "
-                                "push then skips the version check",
-                                OptionSpec::Kind::flag}});
+constexpr auto kConfigOnly = std::to_array<OptionSpec>(
+    {{"--config", "Use only the configuration section, like scope=configuration",
+      OptionSpec::Kind::flag}});
 
 constexpr const char* kVerifyText =
     "Check the cluster configuration, or a CIB file, for errors\n"

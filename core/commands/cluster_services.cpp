@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include <pugixml.hpp>
 
@@ -118,29 +119,39 @@ Status check_old_daemons(const Invocation& invocation, const Strings& nodes) {
                         join(remaining, ", ")));
 }
 
-/// The nodes do not begin their shutdowns at the same moment. Without a standby, the cluster could
-/// promote a replica in between. Returns the nodes whose standby it has set; their shutdowns end
-/// it.
-Strings prevent_switchovers(const CibAccess& access) {
-  const auto at = access.load_now();
+/// The nodes do not begin their shutdowns at the same moment. If all of them stop, the cluster
+/// could promote a replica in between. Returns the nodes whose standby it has set; their shutdowns
+/// end it.
+Strings prevent_switchovers(const CibAccess& access, const Strings& stopped, Way way) {
+  const auto at = stopped.size() > 1 ? access.load_now() : Error{};
   const auto state = at ? scheduler::read_cluster_state(at->cib.root(), at->now) : at.error();
   if (!state || std::ranges::none_of(state->resources, &model::Resource::promotable)) {
     return {};
   }
   std::vector<model::NodeState> nodes = state->nodes;
+  std::erase_if(nodes, [](const model::NodeState& node) {
+    return node.type != model::NodeType::member || !node.online || node.standby;
+  });
   std::ranges::stable_partition(nodes, [&](const model::NodeState& node) {
     return std::ranges::none_of(node.running, [&](int each) {
       return state->resource(each).role == model::Role::promoted;
     });
   });
-  Strings changed;
-  for (const model::NodeState& node : nodes) {
-    if (node.type == model::NodeType::member && node.online && !node.standby &&
-        access.set_attribute(node.name, {.name = "standby", .value = "on"})) {
-      changed.push_back(node.name);
-    }
+  Strings names =
+      nodes | std::views::transform(&model::NodeState::name) | std::ranges::to<Strings>();
+  const auto is_stopped = [&](const std::string& name) {
+    return std::ranges::contains(stopped, name);
+  };
+  const auto has_failed = [](const RemoteOutcome& outcome) { return outcome.error.has_value(); };
+  // A node that does not receive the order would stay in standby.
+  if (!std::ranges::all_of(names, is_stopped) ||
+      std::ranges::any_of(do_everywhere(names, NodeCommand{"boot-id"}, {}, way), has_failed)) {
+    return {};
   }
-  return changed;
+  std::erase_if(names, [&](const std::string& name) {
+    return !access.set_attribute(name, {.name = "standby", .value = "on"});
+  });
+  return names;
 }
 
 int stop(const Invocation& invocation) {
@@ -158,9 +169,16 @@ int stop(const Invocation& invocation) {
       !safe) {
     return print_error(safe.error());
   }
+  const auto way = way_of(invocation);
+  if (!way) {
+    return print_error(way.error());
+  }
+  if (!confirm_quorum_loss(invocation, *nodes)) {
+    return kFailed;
+  }
   const CibAccess access(invocation.socket, "");
-  const Strings held = invocation.has("all") ? prevent_switchovers(access) : Strings();
-  const int code = on_hosts(invocation, stop_cluster, confirm_quorum_loss);
+  const Strings held = prevent_switchovers(access, *nodes, *way);
+  const int code = execute(stop_cluster(*nodes), *way);
   for (const std::string& node : code == kDone ? Strings() : held) {
     static_cast<void>(access.set_attribute(node, {.name = "standby", .value = std::nullopt}));
   }

@@ -2,6 +2,7 @@
 // `mainstay node …`.
 #include <array>
 
+#include "core/cib/evidence.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/cib_edit/settings.h"
@@ -30,8 +31,27 @@ Result<CommandResult> set_on_nodes(const Snapshot& at, const CommandArgs& reques
   return nodes ? answer(cib_edit::set_node_attribute(at.cib, *nodes, name, value)) : nodes.error();
 }
 
+/// A standby does not move these resources, which --wait must report.
+std::vector<cib_edit::Expectation> departures_of_unmanaged(const Snapshot& at,
+                                                           const Strings& nodes) {
+  std::vector<cib_edit::Expectation> expected;
+  const cib::Settings settings(at.cib);
+  for (const std::string& node : nodes) {
+    for (const cib::ActiveResource& each : cib::active_resources(at.cib, node)) {
+      if (!settings.is_managed(node, each.resource)) {
+        expected.push_back({each.resource, cib_edit::Expectation::Kind::off_node, node});
+      }
+    }
+  }
+  return expected;
+}
+
 Result<CommandResult> standby(const Snapshot& at, const CommandArgs& request) {
-  return set_on_nodes(at, request, "standby", "on");
+  auto result = set_on_nodes(at, request, "standby", "on");
+  if (result && at.cluster) {
+    std::get<CibChange>(*result).expected = departures_of_unmanaged(at, *chosen_nodes(at, request));
+  }
+  return result;
 }
 Result<CommandResult> unstandby(const Snapshot& at, const CommandArgs& request) {
   return set_on_nodes(at, request, "standby", "");

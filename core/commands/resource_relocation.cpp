@@ -341,6 +341,8 @@ int restart_resource(const Invocation& invocation) {
     auto change = pause ? pause->begin(at.cib, running.mark_in(at.cib)) : pause.error();
     if (change && pause->node.empty()) {
       warn_of_broken_replicas(*change, at, pause->id);
+    } else if (change) {
+      change->warnings.append_range(forecast::switchover_losses(change->edits, at));
     }
     if (change && is_only_planned(invocation)) {
       change->warnings.push_back("the plan shows the first half of the restart. Resource '" +

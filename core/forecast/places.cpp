@@ -2,6 +2,7 @@
 #include "core/forecast/places.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <pugixml.hpp>
 
@@ -32,6 +33,23 @@ bool is_held(const cib::Document& cib, const model::ClusterState& state, const s
   return state.options.maintenance_mode || state.options.stop_all_resources ||
          std::ranges::any_of(cib_edit::primitives_of(cib_edit::find_resource(cib, id)),
                              is_unmanaged);
+}
+
+/// Whether the resource is enabled, and has failed on a node.
+bool has_failures(const cib::Document& cib, const model::ClusterState& state,
+                  const std::string& id) {
+  for (const pugi::xml_node primitive : cib_edit::primitives_of(cib_edit::find_resource(cib, id))) {
+    for (const auto& [index, each] : std::views::enumerate(state.resources)) {
+      const auto has_failed_on = [&](const model::NodeState& node) {
+        return node.failures_of(static_cast<int>(index)) > 0;
+      };
+      if (each.base == cib_edit::id_of(primitive) && each.target_role != model::Role::stopped &&
+          std::ranges::any_of(state.nodes, has_failed_on)) {
+        return true;
+      }
+    }
+  }
+  return false;
 }
 
 bool is_met(const cib_edit::Expectation& expected, const Strings& nodes, bool is_whole) {
@@ -94,7 +112,9 @@ Result<Strings> outcomes(const cib::Document& cib, const model::ClusterState& st
     const bool is_whole = runs_whole(cib, state, each.resource);
     const std::string sentence =
         formatted("resource '{}' {}", each.resource, whereabouts_text(nodes, each.promoted));
-    if (is_met(each, nodes, is_whole)) {
+    const bool is_down = each.kind == cib_edit::Expectation::Kind::anything && nodes.empty() &&
+                         has_failures(cib, state, each.resource);
+    if (is_met(each, nodes, is_whole) && !is_down) {
       met.push_back(sentence);
     } else if (is_held(cib, state, each.resource)) {
       missed.push_back(sentence +

@@ -88,6 +88,20 @@ def test_broken_replicas(lab, admin):
     admin.type("node1", "mainstay node standby node2 --force --wait 2>&1", expect="Warning: the broken replica of db-clone on node1")
     admin.type_until("node1", "mainstay status", expect=r"Promoted: \[ node1 \]")
 
+    admin.chapter("A stop of all nodes that misses one leaves no standby")
+    admin.type("node1", "rm /run/broken && mainstay node unstandby --all && mainstay cluster start --all --wait")
+    admin.type("node3", "systemctl stop ssh")
+    admin.type("node1", "mainstay cluster stop --all", code=1)
+    admin.type("node3", "systemctl start ssh && mainstay cluster start --all --wait && mainstay status", reject="standby")
+
+    admin.chapter("A stop of the last nodes by name promotes no replica")
+    admin.type_until("node1", "mainstay status wait 30 && mainstay status", expect="Promoted: ")
+    admin.type("node1", "mainstay cluster stop node3 && mainstay status wait 30")
+    since = admin.type("node1", "date +%s.%N").out.strip()
+    admin.type("node1", "mainstay cluster stop node2 node1 --yes")
+    for node in ("node1", "node2"):
+        admin.type(node, f"journalctl -u mainstayd --since=@{float(since):.6f}", reject="action=promote")
+
 
 @pytest.mark.hosts("node1", "node2", FAR, debs=DEBS)
 def test_primary_on_a_remote_node(lab):

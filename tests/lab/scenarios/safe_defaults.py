@@ -55,6 +55,14 @@ def waits(cluster):
     cluster.cli("resource create Dying systemd:dying --wait", code=1, timeout=120)
     cluster.cli("resource delete Dying")
 
+    cluster.chapter("--wait fails if an update stops a resource, or if a standby leaves one running")
+    cluster.cli("resource create Plain ocf:heartbeat:Dummy --wait")
+    cluster.cli("resource unmanage Plain")
+    cluster.cli(f"node standby {cluster.node_of('Plain')} --wait", code=1, expect="'Plain' is running .* unmanaged")
+    cluster.cli("node unstandby --all && mainstay resource manage Plain && mainstay status wait")
+    cluster.cli("resource update Plain state=/missing/state --wait", code=1, expect="'Plain' is not running")
+    cluster.cli("resource delete Plain")
+
 
 def devices(cluster):
     cluster.chapter("A device that controls another machine is not used")
