@@ -124,6 +124,7 @@ inline constexpr auto kUnitsOfAgents = std::to_array<UnitOfAgent>({
     {"nginx", "nginx", "configfile", {"/etc/nginx/nginx.conf"}},
     {"mysql", "mariadb", "datadir", {"/var/lib/mysql"}},
     {"mysql", "mysqld", "datadir", {"/var/lib/mysql"}},
+    {"mariadb", "mariadb", "datadir", {"/var/lib/mysql"}},
     {"galera", "mariadb", "datadir", {"/var/lib/mysql"}},
     {"pgsql", "postgresql"},
     {"postgresql", "postgresql"},

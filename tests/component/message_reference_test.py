@@ -79,7 +79,7 @@ WARNING_SOURCES = {
     "controller/quorum/authority.cpp": ("notices",),
     "planner/draft.cpp": ("name_blocked",),
     "planner/impossible_actions.cpp": ("failed_fencing_text", "why_impossible", "why_not_fenced"),
-    "planner/migration_sources.cpp": ("for_migration_sources",),
+    "planner/migration_sources.cpp": ("obstacle_of",),
     "planner/unseen_nodes.cpp": ("unseen_text", "for_unseen_hosts", "for_uncertain_remotes"),
     "daemon/config_check.cpp": (),
     "node/cluster_role.cpp": ("notices",),

@@ -72,8 +72,8 @@ LAYERS = {
 ROOMS = {
     "core/scheduler": ["read", "place", "act", ""],
     "core/report": ["", "status", "config", "plan", "ui"],
-    "core/controller": ["wire", "replica", "context", "local", "quorum", "storage", "clients", "transition", "fencing", "remote", "data", "dc",
-                        "departure", "join", "handlers", ""],
+    "core/controller": ["wire", "replica", "context", "local", "quorum", "storage", "clients", "transition", "fencing", "remote", "data",
+                        "dc", "departure", "join", "handlers", ""],
     "core/executor": ["", "host"],
     "core/os": ["", "linux"],
     "core/api": ["transport", "session", "server", ""],
