@@ -105,7 +105,7 @@ set_tests_properties(night_safety night_runtime_guarantees PROPERTIES COST 1000)
 set_tests_properties(lab_upgrade lab_upgrade_limits lab_first_cluster PROPERTIES COST 200)
 # The first run of the tutorial installs the image of its hosts.
 set_tests_properties(lab_el_tutorial PROPERTIES COST 300)
-set_tests_properties(lab_upgrade lab_upgrade_limits lab_el_tutorial PROPERTIES TIMEOUT 1800)
+set_tests_properties(lab_upgrade lab_upgrade_limits lab_first_cluster lab_el_tutorial PROPERTIES TIMEOUT 1800)
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
