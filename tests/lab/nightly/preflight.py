@@ -156,9 +156,10 @@ def plant_fencing_and_failover(lab, admin):
     admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 node3 \]")
     admin.chapter("A device that controls a machine that is off")
     lab.hosts["spare"].power_off()
-    plant(admin, "node1", f"mainstay stonith update ipmi-node2 ip={lab.bmcs.address('spare')} --wait=60",
-          f"mainstay stonith update ipmi-node2 ip={lab.bmcs.address('node2')} --wait=60",
-          *(("fencing", "error", node, "node2 is powered off, but node2 is online") for node in ("node1", "node3")))
+    admin.type("node1", f"mainstay stonith update ipmi-node2 ip={lab.bmcs.address('spare')} --wait=60")
+    admin.type_until("node1", "mainstay status", expect="reports that node2 is powered off")
+    plant(admin, "node1", "true", f"mainstay stonith update ipmi-node2 ip={lab.bmcs.address('node2')} --wait=60",
+          ("fencing", "error", "", "ipmi-node2 has reported the node as off while it was running"))
 
 
 @pytest.mark.hosts(*NODES, "spare")
