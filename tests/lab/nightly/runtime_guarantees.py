@@ -287,6 +287,7 @@ def test_node_in_maintenance_without_daemon_delays_no_new_resource(cluster):
     kill_daemons(cluster, ["node2"])
     cluster.pass_a_transition(code=6)  # Only one disk has the change.
     revive_daemons(cluster, ["node2"])
+    cluster.type_until("node2", "mainstay status", expect="Unrelated.*Started")
     cluster.cli("node unmaintenance node2")
     cluster.shows("Db.*Started node2", "Health: OK")
     assert cluster.events() == []
