@@ -43,8 +43,8 @@ struct Device {
   bool operator==(const Device&) const = default;
 };
 
-/// The name and the value of the transient attribute with which a node distrusts a device. Other
-/// parameters give another value, because they may name another machine.
+/// The name and the value of the transient attribute with which a node distrusts a device. The
+/// value changes with the parameters that name the machine.
 inline constexpr const char* kDistrustPrefix = "#distrusts-";
 std::string distrust_of(const Device& device);
 

@@ -36,7 +36,7 @@ DataStanding data_standing(const NodeState& node, std::string_view primitive);
 std::vector<std::string> recorded_primitives(const ClusterState& state, const Resource& instance);
 /// Whether one of those records forbids a promotion on the node.
 bool lacks_data(const NodeState& node, const std::vector<std::string>& recorded);
-/// Whether one of them shows that the node has lost data if its primary has ended.
+/// Whether one of them shows that the node loses data if its primary crashes.
 bool is_volatile(const NodeState& node, const std::vector<std::string>& recorded);
 
 }  // namespace mainstay::model
