@@ -82,15 +82,28 @@ Result<std::string> from_utf16(std::string text, const std::string& path) {
   return end == std::string::npos ? converted : converted.substr(end + 2);
 }
 
+/// Pacemaker's tools write in place, under the lock of write_unless_changed().
+UniqueFd lock_for_reading(const std::string& path) {
+  std::error_code ignored;
+  UniqueFd lock(std::filesystem::is_regular_file(path, ignored)
+                    ? ::open(path.c_str(), O_RDONLY | O_CLOEXEC)
+                    : -1);
+  ::flock(lock.get(), LOCK_SH);
+  return lock;
+}
+
+std::string stamp_of_locked_file(const std::string& path) {
+  struct stat file {};
+  return ::stat(path.c_str(), &file) != 0 || !S_ISREG(file.st_mode) || file.st_size == 0
+             ? ""
+             : formatted("{} {} {}.{}", file.st_ino, file.st_size, file.st_mtim.tv_sec,
+                         file.st_mtim.tv_nsec);
+}
+
 }  // namespace
 
 Result<std::string> read_cib_text(const std::string& path) {
-  // Pacemaker's tools write in place, under the lock of write_unless_changed().
-  std::error_code ignored;
-  const UniqueFd lock(std::filesystem::is_regular_file(path, ignored)
-                          ? ::open(path.c_str(), O_RDONLY | O_CLOEXEC)
-                          : -1);
-  ::flock(lock.get(), LOCK_SH);
+  const UniqueFd lock = lock_for_reading(path);
   auto text = read_file(path, kMaxFileSize);
   if (text && (text->starts_with("\xFF\xFE") || text->starts_with("\xFE\xFF"))) {
     return from_utf16(std::move(*text), path);
@@ -113,17 +126,15 @@ Result<cib::Document> read_cib_file(const std::string& path) {
 }
 
 bool is_blank_file(const std::string& path) {
+  const UniqueFd lock = lock_for_reading(path);
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(path, error);
   return !path.empty() && (error ? error == std::errc::no_such_file_or_directory : size == 0);
 }
 
 std::string stamp_of_file(const std::string& path) {
-  struct stat file {};
-  return ::stat(path.c_str(), &file) != 0 || !S_ISREG(file.st_mode) || file.st_size == 0
-             ? ""
-             : formatted("{} {} {}.{}", file.st_ino, file.st_size, file.st_mtim.tv_sec,
-                         file.st_mtim.tv_nsec);
+  const UniqueFd lock = lock_for_reading(path);
+  return stamp_of_locked_file(path);
 }
 
 /// A writer that replaces the file leaves the lock on the old one, but also changes the stamp.
@@ -131,9 +142,15 @@ Status write_unless_changed(const std::string& path, const std::string& stamp,
                             const std::function<Status()>& write) {
   const UniqueFd lock(::open(path.c_str(), O_RDONLY | O_CREAT | O_NONBLOCK | O_CLOEXEC, 0600));
   ::flock(lock.get(), LOCK_EX);  // The write reports a file that cannot be opened.
-  return stamp_of_file(path) == stamp
-             ? write()
-             : fail(Errc::conflict, "another command has changed " + path + ". Run this one again");
+  if (stamp_of_locked_file(path) != stamp) {
+    return fail(Errc::conflict, "another command has changed " + path + ". Run this one again");
+  }
+  Status written = write();
+  if (written) {  // The kernel gives all writes within one of its ticks the same time.
+    std::error_code ignored;
+    std::filesystem::last_write_time(path, std::filesystem::file_time_type::clock::now(), ignored);
+  }
+  return written;
 }
 
 Status overwrite_file(const std::string& path, const std::string& text) {
