@@ -89,8 +89,8 @@ bool is_harmless(std::string_view name, std::string_view value) {
   const std::string lower_name = lower_case(std::string(name));
   const std::string lower_value = lower_case(std::string(value));
   if (names_public_value(lower_name)) {
-    const bool is_url = value.contains("://");
-    return !value.contains(" -") && !(is_url && value.contains('?'));
+    const bool is_login = lower_name.contains("user") && value.contains(':');  // NAME:PASSWORD
+    return !value.contains(" -") && !value.contains('?') && !is_login;
   }
   return !is_suspect(lower_name) &&
          (is_plain_value(lower_value) || is_quantity(lower_name, value) ||

@@ -24,6 +24,11 @@ TEST(HarmlessValues, OrdinaryParametersAreShown) {
   }
 }
 
+TEST(HarmlessValues, APublicNameDoesNotCoverALoginOrAQuery) {
+  EXPECT_FALSE(is_harmless("user", "bob:word"));
+  EXPECT_FALSE(is_harmless("config", "/x?a=word"));
+}
+
 TEST(HarmlessValues, EverythingElseIsMasked) {
   for (const char* setting :
        {"erlang_cookie=ABCDEF", "hexadecimal_kg=0102", "unheard_of=s3cr3t", "unheard_of=123456",
