@@ -29,6 +29,7 @@ class RemoteRights {
     for (const ActiveResource& each : active_resources(present, node)) {
       resources_.insert(each.resource.substr(0, each.resource.find(':')));
     }
+    has_peers_ = runs_an_instance();
   }
 
   void mark_all(const pugi::xml_node& cib) const {
@@ -47,7 +48,7 @@ class RemoteRights {
       if (value_of(state, "uname") == node_) {
         mark_(state.child("transient_attributes"), true);
       } else {
-        mark_attributes(state.child("transient_attributes"));
+        mark_attributes(state.child("transient_attributes"), has_peers_);
       }
     }
   }
@@ -80,23 +81,36 @@ class RemoteRights {
     }
   }
 
-  void mark_attributes(const pugi::xml_node& owner) const {
+  void mark_attributes(const pugi::xml_node& owner, bool is_open) const {
     mark_pairs(owner, "instance_attributes",
-               [this](std::string_view name) { return is_attribute_of_agent(name); });
+               [&](std::string_view name) { return is_open && is_attribute_of_agent(name); });
   }
 
   /// A remote node gets its entry with its first permanent attribute.
   void mark_entry(const pugi::xml_node& entry) const {
     const std::string name(value_of(entry, "uname"));
     if (value_of(entry, "type") == "remote" && value_of(entry, "id") == name &&
-        !lists_node(present_, name) && is_remote_node(name)) {
+        !lists_node(present_, name) && is_remote_node(name) && (has_peers_ || name == node_)) {
       mark_(entry, true);
       for (const pugi::xml_node set : entry.children()) {
         mark_(set, false);
       }
     }
-    mark_attributes(entry);
+    mark_attributes(entry, has_peers_ || name == node_);
     mark_pairs(entry, "utilization", [&](std::string_view) { return name == node_; });
+  }
+
+  /// Of a clone or a bundle. The agent of a replica may also use the attributes of its host.
+  bool runs_an_instance() const {
+    const RemoteDefinitions remotes = remote_definitions(present_);
+    const RemoteDefinition* const own = find_definition(remotes, node_);
+    const auto has_active_part = [this](const pugi::xml_node& parent) {
+      return is_one_of(parent.name(), {"clone", "master"}) &&
+             parent.find_node(
+                 [this](pugi::xml_node each) { return resources_.contains(value_of(each, "id")); });
+    };
+    return (own != nullptr && own->kind == RemoteDefinition::Kind::bundle) ||
+           present_.root().child("configuration").child("resources").find_child(has_active_part);
   }
 
   bool is_remote_node(const std::string& name) const {
@@ -107,6 +121,7 @@ class RemoteRights {
   const std::string& node_;
   const Mark& mark_;
   std::set<std::string, std::less<>> resources_;  ///< that may be active on the node
+  bool has_peers_ = false;
 };
 
 }  // namespace

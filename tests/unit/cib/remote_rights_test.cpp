@@ -21,7 +21,7 @@ Document with_remote_node(const std::string& acls = "") {
       <primitive id="far1" class="ocf" provider="pacemaker" type="remote"/>
       <primitive id="ipmi" class="stonith" type="fence_ipmilan"><instance_attributes id="i"><nvpair id="i1" name="password" value="of-bmc"/></instance_attributes></primitive>
       <primitive id="job" class="ocf" provider="heartbeat" type="anything"><instance_attributes id="j"><nvpair id="j1" name="cmdline_options" value="-p of-job"/></instance_attributes></primitive>
-      <primitive id="db" class="ocf" provider="heartbeat" type="mysql"><instance_attributes id="d"><nvpair id="d1" name="passwd" value="of-db"/></instance_attributes></primitive>
+      <clone id="dbs"><primitive id="db" class="ocf" provider="heartbeat" type="mysql"><instance_attributes id="d"><nvpair id="d1" name="passwd" value="of-db"/></instance_attributes></primitive></clone>
     </resources><constraints/>{}</configuration><status>
       <node_state id="1" uname="node1"/>
       <node_state id="far1" uname="far1" remote_node="true"><lrm id="far1"><lrm_resources><lrm_resource id="db" class="ocf" type="mysql">
@@ -58,7 +58,7 @@ TEST(RemoteRights, CoverTheWritesOfAgents) {
   for (const Edit& edit :
        {merged("/crm_config", set_of("cluster_property_set", "db_REPL_INFO")),
         merged("/nodes/node", set_of("instance_attributes", "pgsql-data-status")),
-        merged("/resources/primitive[@id='db']", set_of("utilization", "cpu")),
+        merged("/resources/clone/primitive", set_of("utilization", "cpu")),
         own_entry("pgsql-data-status")}) {
     EXPECT_TRUE(may_apply(cib, {edit}, kFar)) << edit.xml;
   }
@@ -72,7 +72,7 @@ TEST(RemoteRights, CoverNoControlOfTheCluster) {
        {kNewResource, merged("/crm_config", set_of("cluster_property_set", "enable-acl")),
         merged("/crm_config", set_of("cluster_property_set", "stonith_enabled")),
         merged("/nodes/node", set_of("instance_attributes", "maintenance")),
-        merged("/resources/primitive[@id='db']", set_of("instance_attributes", "binary")),
+        merged("/resources/clone/primitive", set_of("instance_attributes", "binary")),
         merged("/resources/primitive[@id='job']", set_of("utilization", "cpu")),
         merged("", "<acls><acl_role id='all'/></acls>"), own_entry("standby"),
         Edit{.kind = Edit::Kind::remove, .path = "/cib/configuration/nodes/node"},
@@ -86,6 +86,17 @@ TEST(RemoteRights, CoverNoControlOfTheCluster) {
     EXPECT_FALSE(may_set_attribute(cib, "node1", name, kFar)) << name;
   }
   EXPECT_FALSE(may_fence(cib, "node1", kFar));
+}
+
+TEST(RemoteRights, CoverOtherNodesOnlyWithAnInstanceOfAClone) {
+  Document cib = with_remote_node();
+  ASSERT_TRUE(
+      cib.apply({{.kind = Edit::Kind::remove, .path = "/cib/configuration/resources/clone"}}, {},
+                WallTime{}));
+  EXPECT_FALSE(
+      may_apply(cib, {merged("/nodes/node", set_of("instance_attributes", "site"))}, kFar));
+  EXPECT_FALSE(may_set_attribute(cib, "node1", "site", kFar));
+  EXPECT_TRUE(may_apply(cib, {own_entry("site")}, kFar));
 }
 
 TEST(RemoteRights, GrowWithARole) {
