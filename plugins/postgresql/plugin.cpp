@@ -210,7 +210,9 @@ class PostgresqlAgent final : public agent::ResourceAgent {
     return change(context, [this](Site& site) {
       site.refresh();
       if (!site.view().obstacle.empty()) {
-        return ActionResult::misconfigured(site.view().obstacle);
+        // A node that sees no cluster, such as a remote node, must not stop the other servers.
+        return site.view().nodes.empty() ? ActionResult::not_installed(site.view().obstacle)
+                                         : ActionResult::misconfigured(site.view().obstacle);
       }
       if (site.context.meta("promoted-max") != "1") {
         return ActionResult::misconfigured(
