@@ -32,6 +32,9 @@ struct WebServer {
   const char* pid_file;  ///< with that configuration
 };
 
+/// Has the scripts of Debian's packages. Unlike those of RPMs, they also start a stopped unit.
+inline constexpr const char* kPackageScripts = "/var/lib/dpkg/info";
+
 /// SUSE, Debian and Enterprise Linux, in the order in which the OCF script looks for them.
 inline constexpr auto kWebServers = std::to_array<WebServer>({
     {"/etc/apache2/httpd.conf", "apache2.service", "/run/httpd.pid"},
@@ -59,6 +62,8 @@ inline constexpr std::array kPostgresqlPrograms = {"/usr/lib/postgresql/{}/bin",
 /// in postgresql-MAJOR-NAME.log in the next one.
 inline constexpr const char* kPostgresqlConfigurations = "/etc/postgresql";
 inline constexpr const char* kPostgresqlLogs = "/var/log/postgresql";
+/// Debian's default for the data is MAJOR/NAME below this directory.
+inline constexpr const char* kPostgresqlData = "/var/lib/postgresql";
 
 /// mainstay-pacemaker-compat has this program. Its pacemaker.service runs mainstayd.
 inline constexpr const char* kPacemakerUnitOfCompat = "/usr/libexec/pacemaker/pacemaker-unit";
@@ -116,6 +121,9 @@ struct UnitOfAgent {
   const char* parameter = nullptr;
   std::array<std::string_view, 2> values = {};
 };
+
+/// These agents start their daemon through its unit. All others run it themselves.
+inline constexpr auto kAgentsWithUnits = std::to_array<std::string_view>({"apache", "nfsserver"});
 
 /// The units that start the same daemon as an OCF agent.
 inline constexpr auto kUnitsOfAgents = std::to_array<UnitOfAgent>({

@@ -8,6 +8,9 @@
 
 namespace mainstay::systemd {
 
+/// The drop-in that an agent keeps for a unit while the cluster runs it.
+inline constexpr const char* kAgentDropIn = "zzz-mainstay.conf";
+
 /// The unit of a resource type: "apache2" and "apache2.service" are the same, other kinds (.socket,
 /// .mount, .timer, .path, .target) need their suffix. None for what cannot be a unit's name, or a
 /// template without an instance.

@@ -15,9 +15,7 @@
 #include "core/cib/value_kind.h"
 
 namespace mainstay::cib {
-namespace {
 
-/// `definition` has the agent: it is the primitive or its template.
 Strings units_of(const Settings& settings, const pugi::xml_node& primitive,
                  const pugi::xml_node& definition) {
   const std::string_view standard = definition.attribute("class").value();
@@ -42,11 +40,20 @@ Strings units_of(const Settings& settings, const pugi::xml_node& primitive,
   return units;
 }
 
+namespace {
+
 pugi::xml_node resources_of(const Settings& settings) {
   return settings.document().root().child("configuration").child("resources");
 }
 
+bool bypasses_unit(const pugi::xml_node& definition) {
+  return definition.attribute("class").value() == std::string_view("ocf") &&
+         !std::ranges::contains(distributions::kAgentsWithUnits,
+                                definition.attribute("type").value());
+}
+
 void add_units(model::ManagedUnits& all, const Settings& settings, const pugi::xml_node& parent) {
+  const bool is_group = parent.name() == std::string_view("group");
   for (const pugi::xml_node& child : parent.children()) {
     const std::string_view tag = child.name();
     if (is_one_of(tag, {"group", "clone", "master"})) {
@@ -60,10 +67,14 @@ void add_units(model::ManagedUnits& all, const Settings& settings, const pugi::x
         *template_id == '\0'
             ? pugi::xml_node()
             : resources_of(settings).find_child_by_attribute("template", "id", template_id);
-    for (const std::string& type : units_of(settings, child, pattern.empty() ? child : pattern)) {
+    const pugi::xml_node definition = pattern.empty() ? child : pattern;
+    for (const std::string& type : units_of(settings, child, definition)) {
       const auto unit = systemd::unit_name(type);
       if (unit && parse_boolean(value_in(settings.meta(child), "guard-unit")).value_or(true)) {
-        all.push_back({.resource = child.attribute("id").value(), .unit = *unit});
+        all.push_back({.resource = child.attribute("id").value(),
+                       .unit = *unit,
+                       .is_bypassed = bypasses_unit(definition),
+                       .group = is_group ? parent.attribute("id").value() : ""});
       }
     }
   }
@@ -83,7 +94,7 @@ model::ManagedUnits units_on(const Settings& settings, const model::ManagedUnits
   model::ManagedUnits units;
   for (const model::ManagedUnit& each : all) {
     if (!saves_probes || has_history(settings.document(), node, each.resource)) {
-      units.push_back({each.resource, each.unit, !settings.is_managed(node, each.resource)});
+      units.emplace_back(each).may_start_by_hand = !settings.is_managed(node, each.resource);
     }
   }
   return units;

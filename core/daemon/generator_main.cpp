@@ -63,14 +63,19 @@ std::map<std::string, std::string> guards(const mainstay::daemon::GuardedUnits& 
                                           const mainstay::node::Settings& settings) {
   std::map<std::string, std::string> files;
   const mainstay::RestartState state(settings.run_dir, "");
-  for (const auto& [unit, resources] : units) {
-    files[unit + ".d/zzz-mainstay-guard.conf"] = mainstay::daemon::guard_drop_in(resources, state);
-  }
   if (units.empty()) {
     return files;
   }
-  files[mainstay::daemon::kLoadedGuards] = mainstay::daemon::text_of(units);
   std::error_code ignored;
+  const bool is_debian = std::filesystem::exists(mainstay::distributions::kPackageScripts, ignored);
+  for (const auto& [unit, resources] : units) {
+    files[unit + ".d/zzz-mainstay-guard.conf"] =
+        mainstay::daemon::guard_drop_in(resources, state, is_debian);
+  }
+  if (is_debian) {
+    files[mainstay::daemon::kPermitUnit] = mainstay::daemon::permit_unit(state);
+  }
+  files[mainstay::daemon::kLoadedGuards] = mainstay::daemon::text_of(units);
   const std::string release =
       "[Service]\nExecStartPre=-" + settings.libexec_dir + "/mainstay-guard\n";
   files["pacemaker_remote.service.d/50-mainstay-guard.conf"] = release;

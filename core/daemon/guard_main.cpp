@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// mainstay-guard ["UNIT RESOURCE"]...: replaces the list of the guarded units, and has systemd read
-// it. Without arguments, it releases all units.
+// mainstay-guard [LINE]...: replaces the list of the guarded units, and has
+// systemd read it. Without arguments, it releases all units.
 #include <chrono>
 #include <filesystem>
 #include <iostream>
@@ -11,6 +11,7 @@
 #include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/text.h"
+#include "core/base/unit_names.h"
 #include "core/base/words.h"
 #include "core/base/write_file.h"
 #include "core/daemon/guarded_units.h"
@@ -51,6 +52,18 @@ Status save(const GuardedUnits& units) {
                : Done{};
 }
 
+/// A deleted resource may leave its unit running, which systemd must then restart after a crash.
+/// The monitor of a resource that only gives up its guard writes the drop-in again.
+void remove_agent_drop_ins(const GuardedUnits& before, const GuardedUnits& after) {
+  for (const std::string& unit : before | std::views::keys) {
+    if (std::error_code ignored; !after.contains(unit)) {
+      std::filesystem::remove(
+          std::filesystem::path("/run/systemd/system") / (unit + ".d") / systemd::kAgentDropIn,
+          ignored);
+    }
+  }
+}
+
 Status guard(const GuardedUnits& wanted) {
   Strings query = {"show", kGuardProperties, "--"};
   query.append_range(wanted | std::views::keys);
@@ -59,7 +72,9 @@ Status guard(const GuardedUnits& wanted) {
     return shown.error();
   }
   const GuardedUnits units = complete(wanted, *shown);
-  if (Status saved = units == units_in(kList) ? Done{} : save(units); !saved) {
+  const GuardedUnits listed = units_in(kList);
+  remove_agent_drop_ins(listed, units);
+  if (Status saved = units == listed ? Done{} : save(units); !saved) {
     return saved;
   }
   const Result<std::string> reloaded =

@@ -56,13 +56,36 @@ Strings members_of(Properties& unit) {
   return members;
 }
 
+using Dependencies = std::map<std::string, std::set<std::string>>;
+
+/// A group stops on one node before it starts on another, so this starts no second copy.
+void share_dependencies(GuardedUnits& units, Dependencies& dependencies, const std::string& unit,
+                        const UnitOwner& owner) {
+  for (const std::string& needed : dependencies[unit]) {
+    const auto found = units.find(needed);
+    if (found != units.end() && !owner.group.empty() &&
+        std::ranges::contains(found->second, owner.group, &UnitOwner::group) &&
+        found->second.insert(owner).second) {
+      share_dependencies(units, dependencies, needed, owner);
+    }
+  }
+}
+
+std::string any_of_patterns(const Strings& patterns) {
+  return patterns.size() == 1 ? patterns.front() : "{" + join(patterns, ",") + "}";
+}
+
 /// The record of a started resource has three characters for each byte that is not ASCII.
 std::string pattern_of(const std::string& resource) {
   std::string escaped;
   for (const char byte : resource) {
     escaped += static_cast<unsigned char>(byte) < 0x80 ? std::string(1, byte) : "???";
   }
-  return escaped == resource ? resource : resource + "," + escaped;
+  return escaped == resource ? resource : any_of_patterns({resource, escaped});
+}
+
+std::string link_to_permits(const RestartState& state) {
+  return state.start_by_hand + ".valid";
 }
 
 }  // namespace
@@ -70,9 +93,10 @@ std::string pattern_of(const std::string& resource) {
 GuardedUnits parse_guarded_units(std::string_view lines) {
   GuardedUnits units;
   for (const std::string& line : parts_of(lines, "\n")) {
-    const Strings words = parts_of(line, " ");
-    if (words.size() == 2 && systemd::unit_name(words[0]) == words[0]) {
-      units[words[0]].insert(words[1]);
+    Strings words = parts_of(line, " ");
+    if (words.size() >= 2 && systemd::unit_name(words[0]) == words[0]) {
+      words.resize(4);
+      units[words[0]].insert({words[1], words[2] == "bypassed", words[3]});
     }
   }
   return units;
@@ -80,9 +104,10 @@ GuardedUnits parse_guarded_units(std::string_view lines) {
 
 std::string text_of(const GuardedUnits& units) {
   std::string text = "# Only the cluster starts these units. mainstay rewrites this file.\n";
-  for (const auto& [unit, resources] : units) {
-    for (const std::string& resource : resources) {
-      text += formatted("{} {}\n", unit, resource);
+  for (const auto& [unit, owners] : units) {
+    for (const UnitOwner& owner : owners) {
+      text += formatted("{} {} {} {}\n", unit, owner.resource,
+                        owner.bypasses_unit ? "bypassed" : "used", owner.group);
     }
   }
   return text;
@@ -90,6 +115,7 @@ std::string text_of(const GuardedUnits& units) {
 
 GuardedUnits complete(const GuardedUnits& units, std::string_view shown) {
   GuardedUnits all;
+  Dependencies dependencies;
   for (const auto& [entry, paragraph] : std::views::zip(units, parts_of(shown, "\n\n"))) {
     const auto& [name, resources] = entry;
     Properties unit = properties_in(paragraph);
@@ -102,21 +128,51 @@ GuardedUnits complete(const GuardedUnits& units, std::string_view shown) {
     for (const std::string& member : members_of(unit)) {
       all[member].insert_range(resources);
     }
+    for (const char* relation : {"BindsTo", "Requires", "Wants"}) {
+      dependencies[id].insert_range(unit[relation]);
+    }
+  }
+  for (const auto& [unit, owners] : GuardedUnits(all)) {
+    for (const UnitOwner& owner : owners) {
+      share_dependencies(all, dependencies, unit, owner);
+    }
   }
   return all;
 }
 
-std::string guard_drop_in(const std::set<std::string>& resources, const RestartState& state) {
-  const std::string names = resources | std::views::transform(pattern_of) |
-                            std::views::join_with(',') | std::ranges::to<std::string>();
-  const std::string any = names.contains(',') ? "{" + names + "}" : names;
+/// The arguments of a process include the path of its script.
+std::string permit_unit(const RestartState& state) {
+  return formatted(
+      "[Unit]\n"
+      "Description=Allow starts by hand, but not by a package upgrade\n"
+      "DefaultDependencies=no\n"
+      "StartLimitIntervalSec=0\n"
+      "ConditionDirectoryNotEmpty={0}\n"
+      "[Service]\n"
+      "Type=oneshot\n"
+      "ExecStart=/bin/sh -c 'if grep -qsxz \"{2}/.*[.]postinst\" "
+      "/proc/[0-9]*/cmdline; then rm -f {1}; else ln -sfn {0} {1}; fi'\n",
+      state.start_by_hand, link_to_permits(state), distributions::kPackageScripts);
+}
+
+std::string guard_drop_in(const std::set<UnitOwner>& owners, const RestartState& state,
+                          bool is_debian) {
+  const std::string permits = is_debian ? link_to_permits(state) : state.start_by_hand;
+  Strings files;
+  for (const UnitOwner& owner : owners) {
+    const std::string name = pattern_of(owner.resource);
+    if (!owner.bypasses_unit) {
+      files.push_back(formatted("{}/{}{{,:*}}.json", state.started.substr(1), name));
+    }
+    files.push_back(formatted("{}/{}", permits.substr(1), name));
+  }
   return formatted(
       "# The cluster manages this unit. To start it by hand, use maintenance mode.\n"
       "# Without a running cluster: mkdir -p {0} && touch {0}/{1}\n"
-      "[Unit]\n"
-      "ConditionPathExistsGlob=/{{{2}/{3}{{,:*}}.json,{4}/{3}}}\n",
-      state.start_by_hand, *resources.begin(), state.started.substr(1), any,
-      state.start_by_hand.substr(1));
+      "[Unit]\n{2}"
+      "ConditionPathExistsGlob=/{3}\n",
+      state.start_by_hand, owners.begin()->resource,
+      is_debian ? formatted("Wants={0}\nAfter={0}\n", kPermitUnit) : "", any_of_patterns(files));
 }
 
 }  // namespace mainstay::daemon

@@ -55,8 +55,10 @@ for_services() {
   fi
 }
 
+# A unit that was left running in maintenance mode still has the drop-in of its agent.
 release_units() {
-  [ ! -e /etc/mainstay/guarded-units ] || { remove_durably /etc/mainstay/guarded-units && systemctl daemon-reload; }
+  [ ! -e /etc/mainstay/guarded-units ] ||
+    { rm -f /run/systemd/system/*.d/zzz-mainstay.conf && remove_durably /etc/mainstay/guarded-units && systemctl daemon-reload; }
 }
 
 # destroy [FILE]...

@@ -11,6 +11,8 @@ struct ManagedUnit {
   std::string resource{};
   std::string unit{};              ///< with its suffix
   bool may_start_by_hand = false;  ///< the resource is unmanaged on this node
+  bool is_bypassed = false;        ///< the agent starts the service without the unit
+  std::string group{};
   bool operator==(const ManagedUnit&) const = default;
 };
 

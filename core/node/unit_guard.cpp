@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/saved_state.h"
 
@@ -20,7 +21,8 @@ void UnitGuard::guard(const model::ManagedUnits& units) {
   permit(units);
   wanted_.clear();
   for (const model::ManagedUnit& each : units) {
-    wanted_.push_back(each.unit + " " + each.resource);
+    wanted_.push_back(formatted("{} {} {} {}", each.unit, each.resource,
+                                each.is_bypassed ? "bypassed" : "used", each.group));
   }
   if (!installed_ && !runner_->running() && !files_.exists(RebootState::kGuardedUnits)) {
     installed_.emplace();

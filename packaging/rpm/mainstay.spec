@@ -227,11 +227,13 @@ fi
 
 %postun
 if [ "$1" = 0 ]; then
+  rm -rf /run/mainstay-gate /run/mainstay/start-by-hand* %{_sysconfdir}/mainstay/guarded-units /run/systemd/system/*.d/zzz-mainstay.conf
   # As what resources were started is kept where they run on.
   rm -f /run/mainstay/mainstayd.lock /run/mainstay/restart-record /run/mainstay/plugin-inventory
   rmdir /run/mainstay/actions /run/mainstay/started /run/mainstay/processes /run/mainstay 2>/dev/null || :
-  rm -rf /run/mainstay-gate /run/mainstay/start-by-hand %{_sysconfdir}/mainstay/guarded-units
 fi
+# After a downgrade to 0.5.0.
+[ -e %{_libexecdir}/mainstay/mainstay-guard ] || rm -f %{_sysconfdir}/mainstay/guarded-units
 # Resources run on.
 %systemd_postun_with_restart mainstayd.service mainstay-gate.service
 if systemctl --quiet is-active mainstay-remoted.service; then

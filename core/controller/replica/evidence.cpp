@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/cib/history.h"
+#include "core/cib/managed_units.h"
 #include "core/cib/query.h"
 #include "core/cib/unfinished.h"
 #include "core/controller/replica/operation_records.h"
@@ -32,6 +33,14 @@ void Evidence::forget_history(const std::string& node) {
     }
   }
   cib::forget_node_history(cib_.document(), node);
+}
+
+void Evidence::forget_fence_devices(const std::string& node) {
+  for (const cib::ActiveResource& each : cib::active_resources(cib_.document(), node)) {
+    if (each.agent.standard == "stonith") {
+      cib::forget_resource(cib_.document(), node, each.resource);
+    }
+  }
 }
 
 void Evidence::renew_history(const std::string& node, const std::vector<std::string>& started) {
@@ -82,6 +91,44 @@ void Evidence::clear_history(const DispatchedAction& action) {
     }
   }
   cib::mark_unprobed(cib_.document(), active, model::Erasure::join);
+}
+
+Evidence::StartsByHand Evidence::starts_by_hand(const std::set<std::string>& online) const {
+  const cib::Settings settings = cib_.settings();
+  const auto is_in_maintenance = [&](const auto& node) { return settings.is_in_maintenance(node); };
+  if (!cib_.supports(Feature::starts_by_hand) ||
+      (settings.unmanaged_resources().empty() && std::ranges::none_of(online, is_in_maintenance))) {
+    return {};
+  }
+  StartsByHand allowed;
+  const model::ManagedUnits all = cib::managed_units(settings);
+  for (const std::string& node : online) {
+    for (const model::ManagedUnit& each : cib::units_on(settings, all, node)) {
+      if (each.may_start_by_hand) {
+        allowed[node].insert(each.resource);
+      }
+    }
+  }
+  return allowed;
+}
+
+/// The monitor checks the node that ran the resource. A probe there would adopt new parameters.
+void Evidence::look_for(const StartsByHand& before) {
+  cib::Document& document = cib_.document();
+  for (auto [node, resources] : before) {
+    const cib::Settings settings = cib_.settings();
+    std::erase_if(resources, [&](const std::string& resource) {
+      return !settings.is_managed(node, resource) || !cib::has_history(document, node, resource) ||
+             cib::may_run_resource(document, node, resource);
+    });
+    cib::Failures failures =
+        resources.empty() ? cib::Failures() : cib::counted_failures(document, node);
+    std::erase_if(failures, [&](const auto& each) { return !resources.contains(each.first); });
+    for (const std::string& resource : resources) {
+      cib::forget_resource(document, node, resource);
+    }
+    cib::keep_failures(document, node, failures);
+  }
 }
 
 Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -26,6 +27,8 @@ class Evidence {
 
   /// For a node that runs nothing.
   void forget_history(const std::string& node);
+  /// For a node whose daemon has ended in order. Its fence devices have ended with it.
+  void forget_fence_devices(const std::string& node);
   /// For a node that may run the resources in its history, and those that it reports as `started`.
   void renew_history(const std::string& node, const std::vector<std::string>& started);
   /// The same for a node whose daemon has restarted. What the history shows of failures is kept.
@@ -42,6 +45,12 @@ class Evidence {
   /// of what they run, so it stays. The resources of `present` nodes are marked for a probe.
   Status edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
               const NodeFilter& is_present);
+
+  /// By node: the resources whose guarded units an administrator may start there.
+  using StartsByHand = std::map<std::string, std::set<std::string>>;
+  StartsByHand starts_by_hand(const std::set<std::string>& online) const;
+  /// Call it after a change of the configuration. Has those probed that are managed again.
+  void look_for(const StartsByHand& before);
 
   /// Whether a node that was down may run a resource again, since the last call. No plan has
   /// foreseen that.

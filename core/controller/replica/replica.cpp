@@ -52,6 +52,9 @@ void Replica::await_quorum_info() {
 
 void Replica::take_as_gone(std::uint32_t id, const Member& member) {
   parts_->nodes.take_as_gone(id, member);
+  if (member.leaving && supports(Feature::stopped_devices)) {
+    parts_->evidence.forget_fence_devices(member.name);
+  }
   parts_->remotes.hand_over_connections(member.name);
 }
 
@@ -286,11 +289,7 @@ void Replica::follow_configuration(WallTime sent, bool are_new_remotes_clean,
   }
 }
 
-Status Replica::apply(const EditCib& edit, WallTime sent, const std::string& author) {
-  const bool has_key = !edit.once.empty();
-  if (has_key && configurations().has_done(edit.once)) {
-    return Done{};
-  }
+std::set<std::string> Replica::online_nodes() const {
   std::set<std::string> online;
   for (const auto& [id, member] : nodes().members()) {
     online.insert(member.name);
@@ -300,6 +299,16 @@ Status Replica::apply(const EditCib& edit, WallTime sent, const std::string& aut
       online.insert(name);
     }
   }
+  return online;
+}
+
+Status Replica::apply(const EditCib& edit, WallTime sent, const std::string& author) {
+  const bool has_key = !edit.once.empty();
+  if (has_key && configurations().has_done(edit.once)) {
+    return Done{};
+  }
+  const std::set<std::string> online = online_nodes();
+  const auto by_hand = parts_->evidence.starts_by_hand(online);
   Status done = parts_->evidence.edit(
       edit, sent, online, [this](const std::string& node) { return nodes().is_present(node); });
   parts_->nodes.review_status();
@@ -307,6 +316,7 @@ Status Replica::apply(const EditCib& edit, WallTime sent, const std::string& aut
     parts_->configurations.note_done(edit.once);
   }
   if (done) {
+    parts_->evidence.look_for(by_hand);
     // A node that is added to a running cluster has never run anything in it.
     follow_configuration(sent, true, author);
     parts_->remotes.restore_connections();
@@ -319,8 +329,10 @@ Status Replica::apply(const SwapCib& swap, WallTime sent, const std::string& aut
   if (!replacement) {
     return replacement.error();
   }
+  const auto by_hand = parts_->evidence.starts_by_hand(online_nodes());
   Status done = parts_->cib.document().replace_configuration(*replacement, swap.origin, sent);
   if (done) {
+    parts_->evidence.look_for(by_hand);
     // The configuration may come from a cluster that has used its remote nodes.
     follow_configuration(sent, false, author);
   }

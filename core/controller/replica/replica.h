@@ -203,6 +203,7 @@ class Replica {
   void take_as_gone(std::uint32_t id, const Member& member);
   void take_as_fenced(const std::string& target, const std::string& session);
   void await_quorum_info();
+  std::set<std::string> online_nodes() const;
   void follow_configuration(WallTime sent, bool are_new_remotes_clean, const std::string& author);
 
   std::unique_ptr<Parts> parts_;

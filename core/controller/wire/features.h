@@ -19,6 +19,8 @@ enum class Feature : std::uint8_t {
   device_checks,       ///< a power device that reports a running node as off is not used
   late_arrivals,       ///< the target of an unfinished migration is fenced after its source
   unseen_survivors,    ///< a majority also suspects a joiner of having survived fabric fencing
+  stopped_devices,     ///< the fence devices of a node end with it, also in maintenance mode
+  starts_by_hand,      ///< the end of maintenance mode probes the resources with guarded units
 };
 
 constexpr bool supports(int level, Feature /*feature*/) {

@@ -13,6 +13,8 @@ static void fields(Codec& codec, model::ManagedUnit& unit) {
   codec("resource", unit.resource);
   codec("unit", unit.unit);
   codec("may_start_by_hand", unit.may_start_by_hand);
+  codec("is_bypassed", unit.is_bypassed);
+  codec("group", unit.group);
 }
 
 }  // namespace mainstay::controller

@@ -2,6 +2,8 @@
 // Words of systemd.
 #include "plugins/shared/systemd/units.h"
 
+#include "core/base/unit_names.h"
+
 namespace mainstay::systemd {
 
 Activity activity(const UnitState& state) {
@@ -31,7 +33,7 @@ std::string drop_in_directory(const std::string& root, const std::string& unit) 
 }
 
 std::string drop_in_file(const std::string& root, const std::string& unit) {
-  return drop_in_directory(root, unit) + "/zzz-mainstay.conf";
+  return drop_in_directory(root, unit) + "/" + kAgentDropIn;
 }
 
 std::string pacemaker_drop_in_file(const std::string& root, const std::string& unit) {

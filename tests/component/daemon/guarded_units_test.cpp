@@ -31,23 +31,37 @@ TEST(GuardedUnits, AreThoseThatWouldStartASecondCopy) {
   const cib::Settings settings(*document);
   const model::ManagedUnits all = cib::managed_units(settings);
   EXPECT_EQ(cib::units_on(settings, all, "b"),
-            (model::ManagedUnits{{"Mount", "data.mount", false}, {"Web", "nginx.service", false}}));
+            (model::ManagedUnits{{"Mount", "data.mount", false},
+                                 {"Web", "nginx.service", false, true, "G"}}));
   EXPECT_TRUE(cib::units_on(settings, all, "a").at(0).may_start_by_hand);
 }
 
 TEST(GuardedUnits, IncludeMembersAndLeaveOutWhatTheHostNeeds) {
-  const GuardedUnits units =
-      complete(parse_guarded_units(
-                   "db.service Db\nearly.service Early\nsshd.service Login\n../x.service Bad\n"),
-               "Id=real.service\nWants=part.service other.service\nConsistsOf=part.service\n\n"
-               "Id=early.service\nBefore=network.target\n\nId=ssh.service\n");
-  EXPECT_EQ(units, (GuardedUnits{{"part.service", {"Db"}}, {"real.service", {"Db"}}}));
+  const GuardedUnits units = complete(
+      parse_guarded_units(
+          "db.service Db bypassed\nearly.service Early\nsshd.service Login\n../x.service Bad\n"),
+      "Id=real.service\nWants=part.service other.service\nConsistsOf=part.service\n\n"
+      "Id=early.service\nBefore=network.target\n\nId=ssh.service\n");
+  EXPECT_EQ(units,
+            (GuardedUnits{{"part.service", {{"Db", true}}}, {"real.service", {{"Db", true}}}}));
   EXPECT_EQ(parse_guarded_units(text_of(units)), units);
+}
+
+TEST(GuardedUnits, MayStartTheUnitsOfTheirGroupThatTheyNeed) {
+  const GuardedUnits units =
+      complete(parse_guarded_units("a.service A used G\nb.service B used G\nc.service C used G\n"
+                                   "d.service D used\n"),
+               "BindsTo=b.service\nRequires=d.service\n\nWants=c.service\n\nId=c.service\n\n"
+               "Id=d.service\n");
+  EXPECT_EQ(units.at("a.service").size(), 1U);
+  EXPECT_EQ(units.at("c.service").size(), 3U);
+  EXPECT_EQ(units.at("d.service").size(), 1U);
 }
 
 TEST(GuardedUnits, HaveAConditionThatOnlyTheirOwnResourcesMeet) {
   const std::filesystem::path run = testing::TempDir() + "guarded-units";
-  const std::string text = guard_drop_in({"Db", "Web"}, RestartState(run, ""));
+  const std::string text =
+      guard_drop_in({{"Cache", true}, {"Db"}, {"Web"}}, RestartState(run, ""), false);
   const std::string pattern = text.substr(text.rfind('=') + 1, text.size() - text.rfind('=') - 2);
   const auto is_met_by = [&](const std::string& file) {
     std::filesystem::create_directories((run / file).parent_path());
@@ -59,10 +73,12 @@ TEST(GuardedUnits, HaveAConditionThatOnlyTheirOwnResourcesMeet) {
     std::filesystem::remove_all(run);
     return is_met;
   };
-  for (const char* file : {"started/Web.json", "started/Db:1.json", "start-by-hand/Db"}) {
+  for (const char* file :
+       {"started/Web.json", "started/Db:1.json", "start-by-hand/Db", "start-by-hand/Cache"}) {
     EXPECT_TRUE(is_met_by(file)) << file;
   }
   EXPECT_FALSE(is_met_by("started/Web2.json"));
+  EXPECT_FALSE(is_met_by("started/Cache:0.json"));
 }
 
 }  // namespace

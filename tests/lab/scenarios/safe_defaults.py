@@ -9,11 +9,15 @@ from harness import web_cluster
 from harness.remote_cluster import DEBS, FAR, RemoteCluster
 
 START = "systemctl start apache2 && systemctl is-active apache2"
+UPGRADE = "dpkg -i /root/restarter.deb"
 GUARD = "systemctl show -P DropInPaths apache2"
 # The unit requires another one, as it would require a shared file system.
 UNITS = r"""printf '[Service]\nExecStart=/bin/sleep infinity\n' >/etc/systemd/system/needed.service
 mkdir /etc/systemd/system/apache2.service.d && printf '[Unit]\nRequires=needed.service\n' >/etc/systemd/system/apache2.service.d/own.conf
 printf '[Service]\nExecStart=/bin/sh -c "sleep 1; false"\n' >/etc/systemd/system/dying.service
+mkdir -p /root/restarter/DEBIAN && cd /root/restarter/DEBIAN
+printf 'Package: restarter\nVersion: 1\nArchitecture: all\nMaintainer: none\nDescription: none\n' >control
+printf '#!/bin/sh\ninvoke-rc.d apache2 restart\n' >postinst && chmod +x postinst && dpkg-deb -b /root/restarter
 rm -f /usr/sbin/policy-rc.d && systemctl enable apache2"""
 
 
@@ -43,8 +47,19 @@ def guards(cluster):
     for name in ("node2", FAR):
         cluster.type_until(name, START)
         cluster.type(name, "systemctl stop apache2")
+        cluster.type(name, f"{UPGRADE} && dpkg-reconfigure restarter && systemctl is-active apache2", code=3)
+        cluster.type(name, f"{START} && systemctl stop apache2")
+    cluster.type("node1", f"{UPGRADE} && systemctl is-active apache2")
     cluster.cli("property set maintenance-mode=false && mainstay status wait")
     cluster.type("node2", START, code=3)
+
+    cluster.chapter("The cluster finds a copy that was left running")
+    for name in ("node2", FAR):
+        cluster.cli("resource unmanage Web")
+        cluster.type_until(name, START)
+        cluster.cli("resource manage Web && mainstay status wait")
+        cluster.type(name, "systemctl is-active apache2", code=3)
+        cluster.shows(r"Web\s.*Started node1")
     cluster.cli(f"resource move-with-constraint Web {FAR} --wait")
     cluster.cli("resource disable Web --wait")
     cluster.type("node2", "mainstay resource debug-start Web && systemctl is-active apache2 && mainstay resource debug-stop Web")
@@ -96,6 +111,12 @@ def releases(cluster):
     cluster.cli("resource delete Web")
     cluster.type("node1", f"{START} && systemctl stop apache2")
     cluster.type_until("node2", GUARD, reject="mainstay-guard")
+    cluster.cli("resource create Web systemd:apache2 --wait")
+    owner = cluster.node_of("Web")
+    cluster.cli("property set maintenance-mode=true && mainstay resource delete Web --force && mainstay resource refresh")
+    cluster.type_until(owner, "systemctl show -P Restart apache2", expect="on-abort")
+    cluster.cli("property set maintenance-mode=false && mainstay status wait")
+    cluster.type(owner, "systemctl is-active apache2 && systemctl stop apache2")
     cluster.cli("resource create Web ocf:heartbeat:apache --disabled")
     cluster.type_until(FAR, GUARD, expect="mainstay-guard")
     cluster.cli(f"cluster node remove-remote {FAR}")
