@@ -3,14 +3,19 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <map>
+#include <ranges>
 #include <string_view>
 #include <vector>
 
 #include <pugixml.hpp>
 
+#include "core/base/distributions.h"
 #include "core/base/format.h"
+#include "core/base/text.h"
 #include "core/cib/duration.h"
+#include "core/cib/managed_units.h"
 #include "core/cib/settings.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
@@ -69,11 +74,43 @@ std::string unit_of(const Definition& resource) {
                                    : type;
 }
 
-std::string without_final_slash(std::string path) {
-  while (path.size() > 1 && path.ends_with('/')) {
-    path.pop_back();
+std::string normal_path(const std::string& path) {
+  std::string normal = std::filesystem::path(path).lexically_normal();
+  if (normal.size() > 1 && normal.ends_with('/')) {
+    normal.pop_back();
   }
-  return path;
+  return normal;
+}
+
+/// Empty unless the resource activates LVM volumes that only one node may use.
+std::string exclusive_volume(const Definition& resource) {
+  const std::string volume = resource.parameter("lvname");
+  return resource.is_script("LVM-activate") &&
+                 cib::is_one_of(resource.parameter("vg_access_mode"), {"system_id", "tagging"})
+             ? formatted("volume group {}{}", resource.parameter("vgname"),
+                         volume.empty() ? "" : " (" + volume + ")")
+             : "";
+}
+
+/// The PostgreSQL agents' directory, or that of a unit of Debian, such as postgresql@15-main.
+std::string postgresql_directory(const Definition& resource) {
+  constexpr std::string_view kPrefix = "postgresql@";
+  if (std::string unit = unit_of(resource); unit.starts_with(kPrefix) && unit.contains('-')) {
+    unit[unit.find('-')] = '/';
+    return formatted("{}/{}", distributions::kPostgresqlData, unit.substr(kPrefix.size()));
+  }
+  return resource.agent.standard == "ocf" &&
+                 cib::is_one_of(resource.agent.type, {"pgsql", "pgsqlms", "postgresql"})
+             ? normal_path(resource.parameter("pgdata"))
+             : "";
+}
+
+/// The distribution's units that would start the same service as the script.
+Strings units_of_script(const Definition& resource) {
+  return resource.agent.standard != "ocf"
+             ? Strings()
+             : cib::units_of(resource.settings, resource.element,
+                             resource.base ? resource.base : resource.element);
 }
 
 /// The thing by which the agent recognizes its service, such as "unit apache2". Empty if unknown.
@@ -91,16 +128,28 @@ std::string managed_object(const Definition& resource) {
                                                           {"postgresql", "pgdata"},
                                                           {"redis", "config"},
                                                           {"symlink", "link"}});
+  if (const std::string directory = postgresql_directory(resource); !directory.empty()) {
+    return "data directory " + directory;
+  }
   if (const std::string unit = unit_of(resource); !unit.empty()) {
     return "unit " + unit;
   }
   if (const std::string address = address_of(resource); !address.empty()) {
     return "address " + address;
   }
+  if (const std::string volume = exclusive_volume(resource); !volume.empty()) {
+    return volume;
+  }
   for (const auto& [type, name] : kIdentities) {
     if (resource.is_script(type)) {
-      const std::string value = without_final_slash(resource.parameter(name));
-      return formatted("{} ({} {})", type, name, value.empty() ? "not set" : value);
+      const std::string value = normal_path(resource.parameter(name));
+      const auto has_default = [&](const distributions::UnitOfAgent& known) {
+        return known.agent == type && std::ranges::contains(known.values, value);
+      };
+      const bool is_default =
+          value.empty() || std::ranges::any_of(distributions::kUnitsOfAgents, has_default);
+      return is_default ? formatted("{} (default {})", type, name)
+                        : formatted("{} ({} {})", type, name, value);
     }
   }
   return {};
@@ -122,6 +171,13 @@ std::map<std::string, SharedObject> shared_objects(const std::vector<Definition>
                                   !resource.is_disabled();
     }
   }
+  for (const Definition& script : resources) {
+    for (const std::string& unit : units_of_script(script)) {
+      if (const auto found = objects.find("unit " + unit); found != objects.end()) {
+        found->second.managers.push_back(id_of(script.element));
+      }
+    }
+  }
   std::erase_if(objects, [](const auto& each) { return each.second.managers.size() < 2; });
   return objects;
 }
@@ -141,7 +197,7 @@ bool is_vital(const Definition& resource) {
                          "network", "networking", "NetworkManager", "systemd-networkd"}) ||
          (resource.is_script("Filesystem") &&
           cib::is_one_of(
-              without_final_slash(resource.parameter("directory")),
+              normal_path(resource.parameter("directory")),
               {"/", "/dev", "/etc", "/proc", "/run", "/sys", "/usr", "/var", "/var/lib"}));
 }
 
@@ -158,6 +214,16 @@ void find_resource_hazards(Strings& found, const Definition& resource) {
         formatted("resource '{}' manages the {}, which the cluster itself requires. A node on "
                   "which the resource stops can be fenced. Leave it to the operating system",
                   id_of(resource.element), managed_object(resource)));
+  }
+  const auto is_clone = [](pugi::xml_node each) {
+    return each.name() == std::string_view("clone");
+  };
+  if (const pugi::xml_node parent = resource.element.parent();
+      !exclusive_volume(resource).empty() && (is_clone(parent) || is_clone(parent.parent()))) {
+    found.push_back(
+        formatted("resource '{}' is cloned, but only one node may activate its {}. Remove the "
+                  "clone, or use vg_access_mode=lvmlockd",
+                  id_of(resource.element), exclusive_volume(resource)));
   }
   if ((resource.is_script("mariadb") || resource.is_script("mysql")) && has_supervisor(resource)) {
     found.push_back(
@@ -292,6 +358,75 @@ void find_shared_machines(Strings& found, const std::vector<Definition>& resourc
   }
 }
 
+/// One of the names of a block device. Empty for other sources of a mount.
+std::string block_device(const std::string& source) {
+  static constexpr auto kAliases =
+      std::to_array<std::pair<std::string_view, const char*>>({{"/dev/disk/by-label/", "LABEL="},
+                                                               {"/dev/disk/by-uuid/", "UUID="},
+                                                               {"--label", "LABEL="},
+                                                               {"--uuid", "UUID="},
+                                                               {"-L", "LABEL="},
+                                                               {"-U", "UUID="},
+                                                               {"LABEL=", "LABEL="},
+                                                               {"UUID=", "UUID="}});
+  const std::string name = normal_path(source);
+  for (const auto& [prefix, tag] : kAliases) {
+    if (name.starts_with(prefix)) {
+      return tag + std::string(trimmed(std::string_view(name).substr(prefix.size())));
+    }
+  }
+  const std::filesystem::path path(name);
+  const std::string group = path.parent_path().filename();
+  if (path.parent_path().parent_path() == "/dev" && group != "mapper" && group != "md") {
+    const auto escaped = [](const std::string& part) {
+      return part | std::views::split('-') | std::views::join_with(std::string_view("--")) |
+             std::ranges::to<std::string>();
+    };
+    return formatted("/dev/mapper/{}-{}", escaped(group), escaped(path.filename()));
+  }
+  return name.starts_with("/dev/") ? name : "";
+}
+
+/// Nothing keeps two resources on the same node. The subvolumes of Btrfs share a device on purpose.
+void find_shared_devices(Strings& found, const std::vector<Definition>& resources) {
+  std::map<std::string, const Definition*> first_of_device;
+  for (const Definition& mount : resources) {
+    const std::string device =
+        mount.is_script("Filesystem") ? block_device(mount.parameter("device")) : "";
+    if (device.empty() || cib::is_one_of(mount.parameter("fstype"),
+                                         {"btrfs", "cvfs", "gfs2", "iso9660", "none", "ocfs2"})) {
+      continue;
+    }
+    const Definition& first = *first_of_device.try_emplace(device, &mount).first->second;
+    if (managed_object(first) != managed_object(mount)) {
+      found.push_back(
+          formatted("resources '{}' and '{}' mount the same device {}, which two nodes would "
+                    "corrupt. Correct the device, or use a bind mount",
+                    id_of(first.element), id_of(mount.element), device));
+    }
+  }
+}
+
+/// In a pair, the node that uses the device for the wrong target powers itself off.
+void find_machines_with_two_nodes(Strings& found, const cib::Document& cib,
+                                  const std::vector<Definition>& resources) {
+  const Strings nodes = cluster_node_names(cib);
+  for (const Definition& device : resources) {
+    std::string targets = machine_of(device).empty() ? "" : device.parameter("pcmk_host_list");
+    std::ranges::replace_if(
+        targets, [](char each) { return each == ',' || each == ';'; }, ' ');
+    const auto is_node = [&](const auto& word) {
+      return std::ranges::contains(nodes, std::string_view(word));
+    };
+    if (nodes.size() > 2 && std::ranges::count_if(targets | std::views::split(' '), is_node) > 1) {
+      found.push_back(
+          formatted("fence device '{}' controls one machine but lists several nodes, so it reports "
+                    "a fencing although its target keeps running. Create a device for each node",
+                    id_of(device.element)));
+    }
+  }
+}
+
 struct Findings {
   std::map<std::string, SharedObject> shared;
   Strings dangers = {};
@@ -307,6 +442,8 @@ Findings findings_in(const cib::Document& cib) {
     find_false_fencing(found.dangers, resource);
   }
   find_shared_machines(found.dangers, resources);
+  find_shared_devices(found.dangers, resources);
+  find_machines_with_two_nodes(found.dangers, cib, resources);
   find_fence_addresses(found.dangers, resources);
   find_short_timeouts(found.dangers, cib, resources);
   check_quorum_policy(found.dangers, cib, resources);

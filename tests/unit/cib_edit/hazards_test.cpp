@@ -45,6 +45,12 @@ TEST(Hazards, TwoResourcesManageOneObject) {
            {web,
             test::Element("template", {{"id", "T"}, {"class", "systemd"}, {"type", "apache2"}}),
             test::Element("primitive", {{"id", "B"}, {"template", "T"}})},
+           {web, test::primitive("B", "ocf:heartbeat:apache")},
+           {test::primitive("A", "ocf:heartbeat:redis"),
+            test::primitive("B", "ocf:heartbeat:redis").params({{"config", "/etc/redis.conf"}})},
+           {test::primitive("A", "systemd:postgresql@15-main"),
+            test::primitive("B", "ocf:heartbeat:pgsql")
+                .params({{"pgdata", "/var/lib/postgresql/15/main/"}})},
            {address_resource("A", "fd00::1"), address_resource("B", "FD00:0::1").meta(disabled)},
            {mount_resource("A", "/srv"), test::group("G", {mount_resource("B", "/srv/")})},
            {test::primitive("A", "ocf:mainstay:postgresql"),
@@ -57,6 +63,49 @@ TEST(Hazards, TwoResourcesManageOneObject) {
                           test::primitive("D"), mount_resource("E", "/srv"),
                           mount_resource("F", "/srv/data")}),
               IsEmpty());
+}
+
+TEST(Hazards, TwoMountsOfOneDevice) {
+  const auto mount = [](const std::string& id, const std::string& device, const char* type) {
+    return test::primitive(id, "ocf:heartbeat:Filesystem")
+        .params({{"directory", "/" + id}, {"device", device}, {"fstype", type}});
+  };
+  for (const auto& [one, other] :
+       std::map<std::string, std::string>{{"/dev/sdb", "/dev//sdb"},
+                                          {"/dev/my-vg/lv", "/dev/mapper/my--vg-lv"},
+                                          {"UUID=1", "-U 1"},
+                                          {"LABEL=data", "/dev/disk/by-label/data"}}) {
+    EXPECT_THAT(hazards_of({mount("A", one, "xfs"), mount("B", other, "auto")}),
+                ElementsAre(HasSubstr("'A' and 'B' mount the same device")));
+  }
+  EXPECT_THAT(hazards_of({mount("A", "/dev/sdb", "gfs2"), mount("B", "/dev/sdb", "gfs2"),
+                          mount("C", "nas:/a", "nfs"), mount("D", "nas:/a", "nfs")}),
+              IsEmpty());
+}
+
+TEST(Hazards, AnExclusiveVolumeGroupOnTwoNodes) {
+  const auto volumes = [](const std::string& id, const char* mode) {
+    return test::primitive(id, "ocf:heartbeat:LVM-activate")
+        .params({{"vgname", "vg"}, {"vg_access_mode", mode}});
+  };
+  EXPECT_THAT(hazards_of({volumes("A", "system_id"), volumes("B", "system_id")}),
+              ElementsAre(HasSubstr("the same volume group vg")));
+  EXPECT_THAT(hazards_of({test::clone("C", volumes("A", "system_id"))}),
+              ElementsAre(HasSubstr("'A' is cloned")));
+  EXPECT_THAT(hazards_of({test::clone("C", volumes("A", "lvmlockd"))}), IsEmpty());
+}
+
+TEST(Hazards, OneBmcForSeveralNodes) {
+  const auto among = [](const Strings& names) {
+    test::Cib cib{.resources = {test::primitive("F", "stonith:fence_ipmilan")
+                                    .params({{"ip", "192.0.2.1"}, {"pcmk_host_list", "a, b"}})}};
+    for (const std::string& name : names) {
+      cib.nodes.push_back(test::Element("node", {{"id", name}, {"uname", name}}));
+    }
+    return hazards(cib.document());
+  };
+  EXPECT_THAT(among({"a", "b", "c"}), ElementsAre(HasSubstr("lists several nodes")));
+  EXPECT_THAT(among({"a", "b"}), IsEmpty());
 }
 
 TEST(Hazards, AResourceThatTheClusterRequires) {
