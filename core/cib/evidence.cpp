@@ -113,6 +113,18 @@ bool may_be_active(const pugi::xml_node& history) {
          leaves_doubt(last_action_of(history)) || leaves_doubt(latest_operation_of(history));
 }
 
+bool is_found_stopped(const Document& document, const std::string& node,
+                      const std::string& resource) {
+  const pugi::xml_node history = find_history(TreeAccess::of(document), node, resource);
+  const pugi::xml_node failure =
+      child_with(history, "lrm_rsc_op", "id", resource + "_last_failure_0");
+  return failure.attribute("interval").as_llong() > 0 &&
+         failure.attribute("rc-code").as_int() == model::kOcfNotRunning &&
+         !history.find_child([&](const pugi::xml_node& entry) {
+           return entry.attribute("call-id").as_llong() > failure.attribute("call-id").as_llong();
+         });
+}
+
 bool may_run_resource(const Document& document, const std::string& node,
                       const std::string& resource) {
   return may_be_active(find_history(TreeAccess::of(document), node, resource));

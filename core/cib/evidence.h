@@ -22,7 +22,11 @@ namespace mainstay::cib {
 /// empty, or if a stop or a probe has shown that and nothing has contradicted it since.
 bool may_be_active(const pugi::xml_node& history);
 
-/// The same by name.
+/// Whether a recurring monitor has found the resource stopped, and no action has ended since.
+bool is_found_stopped(const Document& document, const std::string& node,
+                      const std::string& resource);
+
+/// The same as may_be_active(), by name.
 bool may_run_resource(const Document& document, const std::string& node,
                       const std::string& resource);
 /// Whether that is true of any resource.

@@ -15,6 +15,7 @@
 #include "core/client/invocation.h"
 #include "core/client/planned.h"
 #include "core/commands/groups.h"
+#include "core/forecast/replicas.h"
 #include "core/hosts/cluster.h"
 #include "core/hosts/cluster_hosts.h"
 #include "core/hosts/confirmation.h"
@@ -119,6 +120,33 @@ Status check_old_daemons(const Invocation& invocation, const Strings& nodes) {
                         join(remaining, ", ")));
 }
 
+/// --force accepts no loss here, so a replica that its record bars stays unpromoted.
+Status check_replicas(const Invocation& invocation, Strings nodes) {
+  const auto at = CibAccess(invocation.socket, "").load_now();
+  if (!at || !at->cluster) {
+    return Done{};
+  }
+  std::ranges::replace_if(nodes, is_this_host, at->cluster->self.name);
+  for (const std::string& loss : forecast::switchover_losses({}, *at, {.stopped = nodes})) {
+    print_warning(loss);
+  }
+  const forecast::BrokenReplicas needed = forecast::needed_without(nodes, *at);
+  if (needed.empty()) {
+    return Done{};
+  }
+  const std::string harm =
+      std::ranges::all_of(needed, &forecast::BrokenReplica::is_barred)
+          ? formatted("the stop leaves no primary, because {} must not be promoted",
+                      forecast::replicas_text(needed))
+          : forecast::promotion_risk_text(needed);
+  if (invocation.force) {
+    print_warning(harm);
+    return Done{};
+  }
+  return fail(Errc::conflict,
+              formatted("nothing was stopped: {}. Repair the replication, or use --force", harm));
+}
+
 /// The nodes do not begin their shutdowns at the same moment. If all of them stop, the cluster
 /// could promote a replica in between. Returns the nodes whose standby it has set; their shutdowns
 /// end it.
@@ -167,6 +195,9 @@ int stop(const Invocation& invocation) {
   }
   if (const Status safe = invocation.force ? Done{} : check_old_daemons(invocation, *nodes);
       !safe) {
+    return print_error(safe.error());
+  }
+  if (const Status safe = check_replicas(invocation, *nodes); !safe) {
     return print_error(safe.error());
   }
   const auto way = way_of(invocation);

@@ -342,7 +342,14 @@ int restart_resource(const Invocation& invocation) {
     if (change && pause->node.empty()) {
       warn_of_broken_replicas(*change, at, pause->id);
     } else if (change) {
-      change->warnings.append_range(forecast::switchover_losses(change->edits, at));
+      const Strings losses = forecast::switchover_losses(change->edits, at);
+      change->warnings.append_range(losses);
+      if (!losses.empty() && !invocation.force && !is_only_planned(invocation)) {
+        change = fail(Errc::conflict,
+                      formatted("nothing was restarted: {}. Restart the resource without naming a "
+                                "node, or use --force",
+                                losses.front()));
+      }
     }
     if (change && is_only_planned(invocation)) {
       change->warnings.push_back("the plan shows the first half of the restart. Resource '" +

@@ -88,13 +88,81 @@ bool lacks_primary(const BrokenReplica& replica, const Providers& after) {
   const auto promoted = after.find({replica.clone, true});
   const auto running = after.find({replica.primitive, false});
   return promoted != after.end() && promoted->second.empty() && running != after.end() &&
-         std::ranges::contains(running->second, replica.node);
+         std::ranges::contains(running->second, replica.node) &&
+         !std::ranges::contains(running->second, replica.primary);
 }
 
-Providers providers_after(const cib::Change& change, const cib_edit::Snapshot& at) {
+/// The outdated instances that the online nodes may be about to start.
+BrokenReplicas starting_replicas(const model::ClusterState& state) {
+  BrokenReplicas starting;
+  Providers providers = providers_of(state);
+  for (const model::Resource& primary : state.resources) {
+    if (primary.variant != model::Variant::primitive || primary.role != model::Role::promoted ||
+        primary.running_on.empty() || model::recorded_primitives(state, primary).empty()) {
+      continue;
+    }
+    for (const model::NodeState& node : state.nodes) {
+      if (node.online && model::lacks_data(node, {primary.base}) &&
+          !std::ranges::contains(providers[{primary.base, false}], node.name)) {
+        starting.push_back(
+            {.clone = state.resource(state.top_of(primary.parent)).base,
+             .node = node.name,
+             .summary = "not started yet",
+             .primitive = primary.base,
+             .cause = BrokenReplica::Cause::recorded,
+             .standing = model::DataStanding::outdated,
+             .primary = state.nodes[static_cast<std::size_t>(primary.running_on[0])].name});
+      }
+    }
+  }
+  return starting;
+}
+
+/// Empty for a file, and if no resource can have a broken replica.
+std::optional<model::ClusterState> state_with_replicas(const cib_edit::Snapshot& at) {
+  if (!at.cluster || !(has_unfit_instance(at.cluster->private_attributes) ||
+                       !cib::data_records(at.cib).empty() || has_script_that_needs_check(at.cib))) {
+    return std::nullopt;
+  }
+  auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
+  return state ? std::optional(std::move(*state)) : std::nullopt;
+}
+
+BrokenReplicas broken_or_starting(const cib_edit::Snapshot& at) {
+  const auto state = state_with_replicas(at);
+  if (!state || !at.cluster) {
+    return {};
+  }
+  BrokenReplicas replicas = broken_replicas(*state, at.cluster->private_attributes);
+  replicas.append_range(starting_replicas(*state));
+  return replicas;
+}
+
+Providers providers_after(const cib::Change& change, const cib_edit::Snapshot& at,
+                          const Assumptions& events = {}) {
   cib::Document future = at.cib;
-  return future.apply(change, {}, at.now.utc) ? settle(future, {}, at.now).value_or({}).after
+  return future.apply(change, {}, at.now.utc) ? settle(future, events, at.now).value_or({}).after
                                               : Providers();
+}
+
+/// For a node that is none of withheld_replicas().
+Error nothing_to_accept(const model::ClusterState& state, const model::Resource& clone,
+                        const std::string& node) {
+  if (!clone.promotable) {
+    return fail(Errc::invalid_input, "it is no promotable clone");
+  }
+  if (!std::ranges::contains(state.nodes, node, &model::NodeState::name)) {
+    return fail(Errc::not_found, formatted("the cluster has no node '{}'", node));
+  }
+  if (const Strings primaries = providers_of(state)[{clone.id, true}]; !primaries.empty()) {
+    return fail(Errc::conflict,
+                formatted("it is promoted on {}. To change that, use 'mainstay resource move'",
+                          join(primaries, ", ")));
+  }
+  return fail(Errc::conflict,
+              formatted("no data record keeps a working replica on {} from its promotion. For "
+                        "the cause, see 'mainstay status' and 'mainstay explain {}'",
+                        node, clone.id));
 }
 
 }  // namespace
@@ -155,12 +223,9 @@ BrokenReplicas broken_replicas(const model::ClusterState& state,
 }
 
 BrokenReplicas broken_replicas(const cib_edit::Snapshot& at) {
-  if (!at.cluster || !(has_unfit_instance(at.cluster->private_attributes) ||
-                       !cib::data_records(at.cib).empty() || has_script_that_needs_check(at.cib))) {
-    return {};
-  }
-  const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
-  return state ? broken_replicas(*state, at.cluster->private_attributes) : BrokenReplicas();
+  const auto state = state_with_replicas(at);
+  return state && at.cluster ? broken_replicas(*state, at.cluster->private_attributes)
+                             : BrokenReplicas();
 }
 
 BrokenReplicas promoted_among(BrokenReplicas replicas, const Providers& after) {
@@ -181,18 +246,28 @@ BrokenReplicas relied_on(BrokenReplicas replicas, const Providers& after) {
 }
 
 BrokenReplicas promoted_by(const cib::Change& change, const cib_edit::Snapshot& at) {
-  const BrokenReplicas broken = broken_replicas(at);
+  const BrokenReplicas broken = broken_or_starting(at);
   BrokenReplicas needed = broken.empty() ? broken : relied_on(broken, providers_after(change, at));
   if (std::ranges::none_of(needed, &BrokenReplica::is_barred)) {
     return needed;
   }
-  // The change itself may forbid a primary.
+  // The change itself may forbid a primary. A replica that has not started has no promotion score.
   cib::Change with_loss = acceptance_of_loss(at.cib, needed);
   with_loss.append_range(change);
-  return promoted_among(needed, providers_after(with_loss, at));
+  const Providers after = providers_after(with_loss, at);
+  std::erase_if(needed, [&](const BrokenReplica& replica) {
+    return replica.primary.empty() && promoted_among({replica}, after).empty();
+  });
+  return needed;
 }
 
-Strings switchover_losses(const cib::Change& change, const cib_edit::Snapshot& at) {
+BrokenReplicas needed_without(const Strings& nodes, const cib_edit::Snapshot& at) {
+  const BrokenReplicas broken = broken_or_starting(at);
+  return broken.empty() ? broken : relied_on(broken, providers_after({}, at, {.stopped = nodes}));
+}
+
+Strings switchover_losses(const cib::Change& change, const cib_edit::Snapshot& at,
+                          const Assumptions& events) {
   constexpr std::string_view kPrefix = "empties_";
   const auto mentions_loss = [&](const auto& node) {
     return std::ranges::any_of(node.second,
@@ -202,7 +277,7 @@ Strings switchover_losses(const cib::Change& change, const cib_edit::Snapshot& a
     return {};
   }
   const auto state = scheduler::read_cluster_state(at.cib.root(), at.now);
-  Providers after = providers_after(change, at);
+  Providers after = providers_after(change, at, events);
   Strings warnings;
   for (const InstanceDetails& each : state ? details_of(*state, at.cluster->private_attributes)
                                            : std::vector<InstanceDetails>()) {
@@ -282,11 +357,7 @@ Result<cib_edit::CibChange> accept_loss(const cib_edit::Snapshot& at, const std:
   const model::Resource& clone =
       state->resource(state->top_of(static_cast<int>(named - state->resources.begin())));
   if (!std::ranges::contains(withheld_replicas(*state, clone), node)) {
-    return fail(Errc::conflict,
-                formatted("cannot accept a loss for {0}: it has a primary, or {1} does not run an "
-                          "outdated replica of it. To replace a primary that works, run: mainstay "
-                          "resource move {0} {1} --promoted --force",
-                          clone.id, node));
+    return within("cannot accept a loss for " + clone.id, nothing_to_accept(*state, clone, node));
   }
   cib_edit::CibChange change;
   for (const std::string& primitive :

@@ -9,6 +9,7 @@
 
 #include "core/cib_edit/cib_change.h"
 #include "core/cib_edit/snapshot.h"
+#include "core/forecast/assumptions.h"
 #include "core/forecast/services.h"
 #include "core/model/agent_details.h"
 #include "core/model/data_standing.h"
@@ -43,6 +44,7 @@ struct BrokenReplica {
   /// None if the cluster would promote it regardless of a record.
   std::optional<model::DataStanding> standing = {};
   bool allows_data_loss = false;
+  std::string primary = {};  ///< Only for a replica that does not run yet: the primary's node.
 
   bool is_barred() const { return standing == model::DataStanding::outdated; }
 };
@@ -61,13 +63,17 @@ BrokenReplicas relied_on(BrokenReplicas replicas, const Providers& after);
 /// Of the running cluster. This costs little if no resource can have one.
 BrokenReplicas broken_replicas(const cib_edit::Snapshot& at);
 
-/// Those that the cluster would promote after `change`, or would need for a primary. A change that
-/// cannot be applied promotes none.
+/// Those that the cluster would promote after `change`, or would need for a primary. It includes
+/// outdated replicas that do not run yet. A change that cannot be applied promotes none.
 BrokenReplicas promoted_by(const cib::Change& change, const cib_edit::Snapshot& at);
+
+/// Those that the cluster would promote after a stop of these nodes, or would need for a primary.
+BrokenReplicas needed_without(const Strings& nodes, const cib_edit::Snapshot& at);
 
 /// A warning for each primary that `change` replaces, and whose agent reports a detail such as
 /// empties_unlogged_tables.
-Strings switchover_losses(const cib::Change& change, const cib_edit::Snapshot& at);
+Strings switchover_losses(const cib::Change& change, const cib_edit::Snapshot& at,
+                          const Assumptions& events = {});
 
 /// The edits that let the cluster promote these replicas.
 cib::Change acceptance_of_loss(const cib::Document& cib, const BrokenReplicas& replicas);

@@ -45,6 +45,7 @@ void DataRecorder::advance() {
     records_ = cib::data_records(node_.cib());
     for (Watch& watch : watches_ | std::views::values) {
       watch.is_sent = false;
+      watch.has_sent_crash = false;
     }
     has_fitness_changed_ = true;
   }
@@ -117,6 +118,14 @@ void DataRecorder::review(const std::string& primitive, Watch& watch) {
     watch.pending.clear();
     return;
   }
+  if (const std::string node = crashed_primary(primitive, record); !node.empty()) {
+    if (!std::exchange(watch.has_sent_crash, true)) {
+      node_.send_edit(
+          cib::record_standings(node_.cib(), primitive, {{node, DataStanding::outdated}}));
+    }
+    watch.pending.clear();
+    return;
+  }
   give_score(primitive, watch, record);
   const std::string primary = primary_in_charge(primitive, watch, record);
   cib::Change change =
@@ -150,6 +159,16 @@ bool DataRecorder::is_obsolete(const std::string& primitive, Watch& watch,
   return !cib::has_resource(node_.cib(), primitive) ||
          (own.value != watch.agent_record && own.is_durable &&
           std::ranges::all_of(nodes, is_managed));
+}
+
+/// A volatile primary that has lost its writes. Empty if this member is in charge of none.
+std::string DataRecorder::crashed_primary(const std::string& primitive,
+                                          const cib::DataRecord& record) const {
+  const auto found = std::ranges::find_if(record, [&](const auto& each) {
+    return each.second == DataStanding::volatile_primary && checks_.is_in_charge_of(each.first) &&
+           cib::is_found_stopped(node_.cib(), each.first, primitive);
+  });
+  return found == record.end() ? "" : found->first;
 }
 
 /// Empty unless this member is in charge of a node that has a primary.

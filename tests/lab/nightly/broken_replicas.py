@@ -14,6 +14,7 @@ if [ "$1" = monitor ]; then
   [ -e /run/broken ] && fit=false || fit=true
   printf 'mainstay-detail:%s\\n' "summary=<b>private</b> words" fit_for_promotion=$fit lag_seconds=1.5 >&2
 fi
+while [ "$1" = start ] && [ -e /run/slow ]; do sleep 0.1; done
 exec /usr/lib/ocf/resource.d/pacemaker/Stateful "$@"
 """
 REFUSAL = r"broken replica of db-clone on node2 \(<b>private</b> words\) would be promoted"
@@ -79,7 +80,10 @@ def test_broken_replicas(lab, admin):
         admin.type("node1", f"mainstay {command} 2>&1", code=1, expect=REFUSAL)
 
     admin.chapter("The cluster waits for the last primary, until the loss is accepted")
-    admin.type("node1", "mainstay cluster stop node3")
+    admin.type("node1", "mainstay cluster stop node3 2>&1", code=1, expect="leaves no primary, because the broken replica .* on node2")
+    for words, cause in (("db node2", "promoted on node3"), ("db node9", "no node 'node9'"), ("ipmi-node1 node2", "no promotable clone")):
+        admin.type("node1", f"mainstay resource accept-loss {words} 2>&1", code=1, expect=cause)
+    admin.type("node1", "mainstay cluster stop node3 --force 2>&1", expect="Warning: the stop leaves no primary")
     admin.type_until("node1", "mainstay status wait 30 && mainstay status", expect="accept-loss db-clone node2", reject="Promoted: ")
     admin.type("node1", "mainstay resource accept-loss db-clone node2 --wait", expect="is promoted on node 'node2'")
 
@@ -87,6 +91,13 @@ def test_broken_replicas(lab, admin):
     admin.type("node1", "touch /run/broken && mainstay node unstandby node1 --wait")
     admin.type("node1", "mainstay node standby node2 --force --wait 2>&1", expect="Warning: the broken replica of db-clone on node1")
     admin.type_until("node1", "mainstay status", expect=r"Promoted: \[ node1 \]")
+
+    admin.chapter("A command that needs a replica that is still starting is refused")
+    admin.type("node2", "touch /run/slow")
+    admin.type("node1", "mainstay node unstandby node2")
+    for command in ("node standby node1", "cluster stop node1"):
+        admin.type("node1", f"mainstay {command} 2>&1", code=1, expect=r"on node2 \(not started yet\)")
+    admin.type("node2", "rm /run/slow && mainstay status wait")
 
     admin.chapter("A stop of all nodes that misses one leaves no standby")
     admin.type("node1", "rm /run/broken && mainstay node unstandby --all && mainstay cluster start --all --wait")

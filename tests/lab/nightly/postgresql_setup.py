@@ -145,10 +145,24 @@ def test_clean_restarts_keep_unlogged_tables(lab):
             cluster.wait_for_sql("node2", "SELECT count(*) FROM logged", str(rows))
         for command in ("resource move db-clone node2 --promoted", "node standby node1"):
             cluster.wait_for_command("node2", f"mainstay {command} --plan 2>&1 | grep 'unlogged tables: postgres.public.cache'")
+        cluster.wait_for_command("node2", "mainstay resource restart db-clone node1 2>&1 | grep 'nothing was restarted'")
         cluster.mainstay("resource move db-clone node2 --promoted")
         assert cluster.wait_until_healthy() == "node2"
         assert cluster.sql("node2", "SELECT (SELECT count(*) FROM cache), (SELECT count(*) FROM logged)") == "0|4"
         assert cluster.repairs("node1") == []
+
+
+@pytest.mark.hosts("node1", "node2", "far1", debs=(*DEBS, "mainstay-remote"))
+def test_remote_node_stops_no_server(lab):
+    cluster = PostgresqlCluster(lab)
+    cluster.nodes.remove("far1")
+    with cluster.diagnosed("remote"):
+        assert cluster.set_up() == "node1"
+        since = cluster.sql("node1", "SELECT pg_postmaster_start_time()")
+        cluster.run("node1", lab.bmcs.device_commands(["far1"])[0])
+        cluster.mainstay("cluster node add-remote far1 --wait")
+        cluster.wait_for_command("node1", "mainstay status wait 30 && mainstay status | grep 'a remote node cannot use records'")
+        assert cluster.sql("node1", "SELECT pg_postmaster_start_time()") == since
 
 
 def test_explicit_localhost_stays_and_replication_requires_tls(lab):
