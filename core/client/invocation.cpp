@@ -57,15 +57,15 @@ int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuil
   return await_outcome(invocation, change.expected);
 }
 
-int await_outcome(const Invocation& invocation,
-                  const std::vector<cib_edit::Expectation>& expected) {
+int await_outcome(const Invocation& invocation, const std::vector<cib_edit::Expectation>& expected,
+                  const std::set<std::string>& started) {
   const auto limit = wait_timeout(invocation);
   if (!limit) {
     return kDone;
   }
   std::string blocked;
   Strings sentences;
-  Awaited awaited{.started = {},
+  Awaited awaited{.started = started,
                   .load_when_idle = [&](Duration left) -> Result<Snapshot> {
                     const auto idle = invocation.cib().await_idle(left);
                     blocked = idle.value_or("");
@@ -75,7 +75,7 @@ int await_outcome(const Invocation& invocation,
                       [&](const Snapshot& at, const model::ClusterState& state) {
                         auto result = forecast::outcomes(at.cib, state, expected);
                         sentences = result.value_or({});
-                        return result ? Status(Done{}) : result.error();
+                        return result ? check_started(state, started) : result.error();
                       }};
   for (const cib_edit::Expectation& each : expected) {
     if (each.kind == cib_edit::Expectation::Kind::runs) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "core/base/own_program.h"
@@ -46,9 +47,10 @@ int run_program(const Strings& args);
 int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build);
 
 /// With --wait, waits until the cluster is idle and prints the states of the resources. Returns
-/// kFailed if they are not as expected.
+/// kFailed if they are not as expected. `started`: the primitives that a file should have started.
 int await_outcome(const Invocation& invocation,
-                  const std::vector<cib_edit::Expectation>& expected = {});
+                  const std::vector<cib_edit::Expectation>& expected = {},
+                  const std::set<std::string>& started = {});
 
 /// --wait's seconds, or nothing.
 std::optional<Duration> wait_timeout(const Invocation& invocation);

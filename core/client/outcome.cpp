@@ -5,8 +5,10 @@
 #include <chrono>
 #include <utility>
 
+#include "core/base/format.h"
 #include "core/client/change_wait.h"
 #include "core/forecast/steadiness.h"
+#include "core/report/name_list.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli {
@@ -50,6 +52,23 @@ Status await_lasting_outcome(const Invocation& invocation, Duration limit, const
   }
   return fail(Errc::conflict,
               "the resources keep failing after their starts. See 'mainstay status'");
+}
+
+Status check_started(const model::ClusterState& state, std::set<std::string> started) {
+  for (const model::Resource& resource : state.resources) {
+    const bool is_held = resource.target_role == model::Role::stopped || !resource.managed ||
+                         state.options.stop_all_resources;
+    if (!resource.failed && (is_held || !resource.running_on.empty())) {
+      started.erase(resource.base);
+    }
+  }
+  if (started.empty()) {
+    return Done{};
+  }
+  return fail(Errc::conflict,
+              formatted("the file was applied, but {} did not start. See "
+                        "'mainstay status' and 'mainstay explain {}'",
+                        report::listed_names({started.begin(), started.end()}), *started.begin()));
 }
 
 }  // namespace mainstay::cli

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay cluster cib`, `cib-push`, `edit` and `verify`.
+#include <map>
+#include <set>
 #include <utility>
+#include <vector>
 
 #include <pugixml.hpp>
 
@@ -8,6 +11,7 @@
 #include "core/base/format.h"
 #include "core/base/process.h"
 #include "core/base/write_file.h"
+#include "core/cib/evidence.h"
 #include "core/cib/node_names.h"
 #include "core/cib/patch.h"
 #include "core/cib/print.h"
@@ -180,6 +184,35 @@ Status push_whole(const Invocation& invocation, SavedFile file, bool has_scope) 
   return replaced;
 }
 
+/// Waits for the primitives that the push has added, enabled, disabled, or changed while they ran.
+int await_push(const Invocation& invocation, const cib::Document& before,
+               const cib::Document& after) {
+  std::set<std::string> active;
+  for (const cib::ActiveResource& each : cib::active_resources(before, "")) {
+    active.insert(each.resource.substr(0, each.resource.find(':')));
+  }
+  std::map<std::string, pugi::xml_node> old;
+  for (const pugi::xml_node each :
+       cib_edit::primitives_of(cib_edit::section(before, "resources"))) {
+    old[cib_edit::id_of(each)] = each;
+  }
+  const cib::Settings old_settings(before);
+  const cib::Settings settings(after);
+  std::vector<cib_edit::Expectation> stopped;
+  std::set<std::string> started;
+  for (const pugi::xml_node each : cib_edit::primitives_of(cib_edit::section(after, "resources"))) {
+    const std::string id = cib_edit::id_of(each);
+    const bool was_enabled = old[id] && !old_settings.is_disabled(old[id]);
+    if (was_enabled && settings.is_disabled(each)) {
+      stopped.push_back({id, cib_edit::Expectation::Kind::stopped});
+    } else if (!was_enabled ||
+               (active.contains(id) && cib_edit::xml_text(old[id]) != cib_edit::xml_text(each))) {
+      started.insert(id);
+    }
+  }
+  return await_outcome(invocation, stopped, started);
+}
+
 int push_file(const Invocation& invocation, const FileAndScope& request) {
   const Result<std::string> text = read_cib_text(request.files[0]);
   auto saved = parse_saved(text, request.files[0], request.scope);
@@ -192,6 +225,7 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
   if (!cib::remote_definitions(*saved).empty()) {
     provide_cluster_secret(invocation);
   }
+  const auto before = wait_timeout(invocation) ? invocation.cib().load() : Error{};
   const bool is_whole = request.scope.empty() || request.scope == "configuration";
   const Status pushed =
       !request.original.empty()
@@ -204,7 +238,8 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
     return print_error(pushed.error());
   }
   print_notice("CIB updated");
-  return await_outcome(invocation);
+  const auto after = before ? invocation.cib().load() : Error{};
+  return after ? await_push(invocation, before->cib, after->cib) : await_outcome(invocation);
 }
 
 int push(const Invocation& invocation) {

@@ -3,6 +3,8 @@
 #include <array>
 
 #include "core/cib/evidence.h"
+#include "core/cib/history.h"
+#include "core/cib/query.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/cib_edit/settings.h"
@@ -54,7 +56,13 @@ Result<CommandResult> standby(const Snapshot& at, const CommandArgs& request) {
   return result;
 }
 Result<CommandResult> unstandby(const Snapshot& at, const CommandArgs& request) {
-  return set_on_nodes(at, request, "standby", "");
+  auto result = set_on_nodes(at, request, "standby", "");
+  for (const std::string& node : result ? *chosen_nodes(at, request) : Strings()) {
+    if (cib::transient_attribute(at.cib, node, "standby")) {
+      std::get<CibChange>(*result).edits.push_back(cib::attribute_removal(node, "standby"));
+    }
+  }
+  return result;
 }
 Result<CommandResult> maintenance(const Snapshot& at, const CommandArgs& request) {
   return set_on_nodes(at, request, "maintenance", "on");

@@ -170,22 +170,8 @@ int await_file_plan(const Invocation& invocation, const FilePlan& plan) {
   for (const std::string& id : plan.actions.started) {
     started.insert(id.substr(0, id.find(':')));
   }
-  const auto judge = [&](const Snapshot& /*at*/, const model::ClusterState& state) -> Status {
-    std::set<std::string> missing = started;
-    for (const model::Resource& resource : state.resources) {
-      const bool is_held = resource.target_role == model::Role::stopped || !resource.managed ||
-                           state.options.stop_all_resources;
-      if (!resource.failed && (is_held || !resource.running_on.empty())) {
-        missing.erase(resource.base);
-      }
-    }
-    if (missing.empty()) {
-      return Done{};
-    }
-    return fail(Errc::conflict, formatted("the file was applied, but {} did not start. See "
-                                          "'mainstay status' and 'mainstay explain {}'",
-                                          report::listed_names({missing.begin(), missing.end()}),
-                                          *missing.begin()));
+  const auto judge = [&](const Snapshot& /*at*/, const model::ClusterState& state) {
+    return check_started(state, started);
   };
   const auto load = [&](Duration left) { return load_when_idle(invocation.cib(), left, -1); };
   const Status reached = await_lasting_outcome(invocation, *limit, {started, load, judge});

@@ -64,6 +64,26 @@ TEST_F(SafeChanges, RefuseAStaleFileWithEveryScope) {
   EXPECT_EQ(count("<primitive "), 1);
 }
 
+TEST_F(SafeChanges, FailAWaitForAPushedResourceThatDoesNotStart) {
+  const auto push = [this](const std::string& command) {
+    shell("mainstay cluster cib pushed.xml; mainstay -f pushed.xml resource " + command);
+    return run("cluster cib-push --config --wait " + path("pushed.xml"));
+  };
+  const std::string broken = " state=/missing/state";
+  EXPECT_EQ(push("create Off ocf:heartbeat:Dummy --disabled" + broken).code, 0);
+  EXPECT_THAT(push("create New ocf:heartbeat:Dummy" + broken).text, HasSubstr("New did not start"));
+  EXPECT_EQ(push("create Good ocf:heartbeat:Dummy state=" + path("good")).code, 0);
+  EXPECT_EQ(push("enable Off").code, 1);
+  EXPECT_EQ(push("meta Good is-managed=false target-role=Stopped").code, 1);
+  EXPECT_EQ(push("meta Good is-managed=true target-role=Started").code, 0);
+  EXPECT_EQ(push("update Good" + broken).code, 1);
+}
+
+TEST_F(SafeChanges, EndATransientStandby) {
+  EXPECT_EQ(shell("crm_standby -l reboot -v on && mainstay node unstandby").code, 0);
+  EXPECT_THAT(type("status nodes"), testing::ContainsRegex("Online: .*node1"));
+}
+
 TEST_F(SafeChanges, AddADangerousSettingOnlyIfForced) {
   type("resource create A ocf:heartbeat:Dummy --disabled");
   const std::string hasty = "resource op add A stop timeout=500ms interval=0";
