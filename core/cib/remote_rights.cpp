@@ -20,17 +20,25 @@ namespace {
 
 constexpr std::string_view kScorePrefix = "master-";
 
+std::set<std::string, std::less<>> primitives_active_on(const Document& document,
+                                                        const std::string& node) {
+  std::set<std::string, std::less<>> resources;
+  for (const ActiveResource& each : active_resources(document, node)) {
+    resources.insert(each.resource.substr(0, each.resource.find(':')));
+  }
+  return resources;
+}
+
 class RemoteRights {
  public:
   using Mark = std::function<void(pugi::xml_node, bool)>;
 
   RemoteRights(const Document& present, const std::string& node, const Mark& mark)
-      : present_(present), node_(node), mark_(mark) {
-    for (const ActiveResource& each : active_resources(present, node)) {
-      resources_.insert(each.resource.substr(0, each.resource.find(':')));
-    }
-    has_peers_ = runs_an_instance();
-  }
+      : present_(present),
+        node_(node),
+        mark_(mark),
+        resources_(primitives_active_on(present, node)),
+        has_peers_(runs_an_instance()) {}
 
   void mark_all(const pugi::xml_node& cib) const {
     const pugi::xml_node configuration = cib.child("configuration");
@@ -121,7 +129,7 @@ class RemoteRights {
   const std::string& node_;
   const Mark& mark_;
   std::set<std::string, std::less<>> resources_;  ///< that may be active on the node
-  bool has_peers_ = false;
+  bool has_peers_;
 };
 
 }  // namespace

@@ -46,6 +46,10 @@ class RemoteDaemon(unittest.TestCase):
         path.write_text(f"\ufeffmainstay-node-key 1 {name} {(key or self.key(name)).upper()}\r\n\r\n", encoding="utf-8")
         return path
 
+    def add_clone(self):
+        """Its instance lets far1 write the attributes of other nodes."""
+        self.cluster.run("resource", "create", "Peer", "ocf:heartbeat:Dummy", "clone", "--wait")
+
     def assert_undisturbed(self):
         self.cluster.run("status", "wait")
         self.assertEqual(self.cluster.places()["A"], "far1")
@@ -107,6 +111,7 @@ class RemoteDaemon(unittest.TestCase):
                 node.send_signal(signal.SIGCONT)
 
     def test_tools_do_not_wait_for_a_silent_cluster(self):
+        self.add_clone()
         self.cluster.run("node", "attribute", "node1", "rack=1")
         self.cluster.run("-n", "score", "-U", "1", tool="attrd_updater")
         for line in SCORE + "-Gq", "cibadmin -Q":  # The first read starts a copy, which must follow the next change.
@@ -138,6 +143,7 @@ class RemoteDaemon(unittest.TestCase):
         self.assertEqual(waiting[0].result().stdout, "true\n")
 
     def test_tools_do_not_wait_for_a_restart_of_the_cluster_node(self):
+        self.add_clone()
         self.tool(SCORE + "-v 1")
         with self.silent_cluster(SCORE + "-Gq", "crm_resource -r A --locate"):
             self.cluster.processes["node1"].kill()
