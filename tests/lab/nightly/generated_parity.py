@@ -57,6 +57,9 @@ KNOWN_DIFFERENCES = (
                     r"Actions: Demote +P:\d+ [^\n]*\n[^\n]*Actions: Promote +P:\d+ +\( +Stopped -> Promoted far1",
                     ("P",), "", "demote promote"))
 
+# Pacemaker 2.1.5 moves a running instance to the node of the next primary, and starts another one in its place.
+SWAPPED_INSTANCES = r"Actions: Move +P:\d+ +\( +\w+ (\w+) -> Promoted \w+ \)[^\n]*\n[^\n]*Actions: Start +P:\d+ +\( +\1 \)"
+
 
 def has_stale_monitor(cluster):
     """Whether the unpromoted role's monitor has found a promoted instance on a remote node. No generated step causes that."""
@@ -137,6 +140,8 @@ class Pair:
                 found.append(difference)
         if found:
             self.exclude_stale_monitor()
+            if any(re.search(SWAPPED_INSTANCES, journal) for journal in self.theirs.journals()):
+                raise NotComparable("Pacemaker restarted an instance only to give it another number")
             raise LabError("\n    ".join(["the sequences of actions differ", *found]))
         self.on_both(ManagedCluster.forget_actions)
 
