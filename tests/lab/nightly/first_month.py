@@ -18,6 +18,10 @@ from nightly.first_month_list import GUIDES
 CHECK = "mainstay status --check"
 DEBS = ["mainstay", "mainstay-pacemaker-compat"]
 
+# A package upgrade does this. The agent runs the server itself, so the unit would be a second copy.
+RESTART_UNITS = """for unit in $(awk '$3 == "bypassed" {print $1}' /etc/mainstay/guarded-units); do
+systemctl restart $unit; case $(systemctl show -P ActiveState $unit) in inactive) ;; *) exit 1 ;; esac; done"""
+
 
 class Month:
     def __init__(self, service):
@@ -28,7 +32,8 @@ class Month:
         standby, unstandby, drill, reboot, stop, start = how_to.lines("administration.md", "Routine work")
         if self.guide.refused:
             self.service.type("node1", self.guide.refused, code=1)
-        for title, work in (("switchover", lambda: self.switch_over(switchover)),
+        for title, work in (("restart of the distribution's unit", lambda: self.on_primary(RESTART_UNITS)),
+                            ("switchover", lambda: self.switch_over(switchover)),
                             ("switchover back", lambda: self.switch_over(switchover)),
                             ("restart", lambda: self.on_primary(restart)),
                             ("standby and back", lambda: self.on_primary(standby, unstandby)),
@@ -43,6 +48,7 @@ class Month:
             self.step(f"loss of the primary after {breakage.title}", lambda: self.lose_primary_of_broken_replica(breakage))
         if self.guide.ends_persistence:
             self.step("crash of a primary without persistence", self.crash_volatile_primary)
+            self.step("the same in maintenance mode", self.crash_in_maintenance)
         if self.guide.elects_with_all:
             self.step("restart without the replica", lambda: self.restart_alone(restart))
         self.step("crash of the primary", lambda: self.crash(self.service.primary(), self.guide.resource), is_planned=False)
@@ -113,6 +119,15 @@ class Month:
         self.service.await_writes()
         self.crash(primary, self.guide.resource)
         self.admin.claim(self.service.primary() != primary, "the replica has replaced the primary")
+
+    def crash_in_maintenance(self):
+        primary, resource = self.service.primary(), self.guide.resource
+        self.service.type(primary, self.guide.ends_persistence)
+        self.service.type_until(primary, "mainstay node attribute", expect=f"mainstay-data-{resource}=volatile")
+        self.on_primary("mainstay property set maintenance-mode=true && mainstay status wait", self.guide.kill,
+                        "mainstay property set maintenance-mode=false")
+        self.service.type_until(primary, "mainstay status wait 30 && mainstay status", expect="accept-loss", reject="Promoted: ")
+        self.service.type(primary, f"mainstay resource accept-loss {resource} {other(primary)} --wait && mainstay resource cleanup")
 
     def restart_alone(self, restart):
         primary = self.service.primary()
