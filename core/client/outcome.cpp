@@ -5,6 +5,8 @@
 #include <chrono>
 #include <utility>
 
+#include <pugixml.hpp>
+
 #include "core/base/format.h"
 #include "core/client/change_wait.h"
 #include "core/forecast/steadiness.h"
