@@ -18,9 +18,10 @@ from nightly.first_month_list import GUIDES
 CHECK = "mainstay status --check"
 DEBS = ["mainstay", "mainstay-pacemaker-compat"]
 
-# A package upgrade does this. The agent runs the server itself, so the unit would be a second copy.
-RESTART_UNITS = """for unit in $(awk '$3 == "bypassed" {print $1}' /etc/mainstay/guarded-units); do
-systemctl restart $unit; case $(systemctl show -P ActiveState $unit) in inactive) ;; *) exit 1 ;; esac; done"""
+# A package upgrade does this. If the unit is inactive beside the resource's server, it would be a second copy.
+RESTART_UNITS = """for unit in $(awk '$2 == "%s" {print $1}' /etc/mainstay/guarded-units); do
+systemctl is-active --quiet $unit && continue
+systemctl restart $unit; echo restarted $unit; [ $(systemctl show -P ActiveState $unit) = inactive ] || exit 1; done"""
 
 
 class Month:
@@ -32,7 +33,7 @@ class Month:
         standby, unstandby, drill, reboot, stop, start = how_to.lines("administration.md", "Routine work")
         if self.guide.refused:
             self.service.type("node1", self.guide.refused, code=1)
-        for title, work in (("restart of the distribution's unit", lambda: self.on_primary(RESTART_UNITS)),
+        for title, work in (("restart of the distribution's unit", lambda: self.on_primary(RESTART_UNITS % self.guide.resource)),
                             ("switchover", lambda: self.switch_over(switchover)),
                             ("switchover back", lambda: self.switch_over(switchover)),
                             ("restart", lambda: self.on_primary(restart)),
