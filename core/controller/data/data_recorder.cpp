@@ -118,7 +118,7 @@ void DataRecorder::review(const std::string& primitive, Watch& watch) {
     watch.pending.clear();
     return;
   }
-  if (const std::string node = crashed_primary(primitive, record); !node.empty()) {
+  if (const std::string node = crashed_primary(primitive, watch, record); !node.empty()) {
     if (!std::exchange(watch.has_sent_crash, true)) {
       node_.send_edit(
           cib::record_standings(node_.cib(), primitive, {{node, DataStanding::outdated}}));
@@ -162,13 +162,23 @@ bool DataRecorder::is_obsolete(const std::string& primitive, Watch& watch,
 }
 
 /// A volatile primary that has lost its writes. Empty if this member is in charge of none.
-std::string DataRecorder::crashed_primary(const std::string& primitive,
+/// A fencing erases the history that shows whether the primary had stopped before.
+std::string DataRecorder::crashed_primary(const std::string& primitive, Watch& watch,
                                           const cib::DataRecord& record) const {
-  const auto found = std::ranges::find_if(record, [&](const auto& each) {
-    return each.second == DataStanding::volatile_primary && checks_.is_in_charge_of(each.first) &&
-           cib::is_found_stopped(node_.cib(), each.first, primitive);
-  });
-  return found == record.end() ? "" : found->first;
+  const auto found = std::ranges::find_if(
+      record, [](const auto& each) { return each.second == DataStanding::volatile_primary; });
+  if (found == record.end()) {
+    watch.running_volatile.clear();
+    return "";
+  }
+  const std::string& node = found->first;
+  if (const RemoteNode* remote = node_.remotes().find(node);
+      remote != nullptr ? remote->was_fenced : node_.nodes().fenced().contains(node)) {
+    return node_.is_dc() && watch.running_volatile == node ? node : "";
+  }
+  watch.running_volatile = has_instance(node_.cib(), node, primitive) ? node : "";
+  return checks_.is_in_charge_of(node) && cib::is_found_stopped(node_.cib(), node, primitive) ? node
+                                                                                              : "";
 }
 
 /// Empty unless this member is in charge of a node that has a primary.

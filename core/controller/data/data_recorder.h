@@ -44,8 +44,9 @@ class DataRecorder {
     PrimaryChecks::Check check = {};  ///< confirms that change
     bool is_sent = false;
     bool has_sent_crash = false;
-    std::string agent_record = {};  ///< its value when the data record began
-    bool has_given_score = false;   ///< since the instance started here
+    std::string running_volatile = {};  ///< the node of a volatile primary that has not stopped
+    std::string agent_record = {};      ///< its value when the data record began
+    bool has_given_score = false;       ///< since the instance started here
   };
   /// The configuration's digest, the members and the ring.
   using Setting = std::tuple<std::string, std::vector<std::uint32_t>, std::uint64_t>;
@@ -55,7 +56,8 @@ class DataRecorder {
   void read_fitness();
   void review(const std::string& primitive, Watch& watch);
   bool is_obsolete(const std::string& primitive, Watch& watch, const cib::DataRecord& record) const;
-  std::string crashed_primary(const std::string& primitive, const cib::DataRecord& record) const;
+  std::string crashed_primary(const std::string& primitive, Watch& watch,
+                              const cib::DataRecord& record) const;
   std::string primary_in_charge(const std::string& primitive, const Watch& watch,
                                 const cib::DataRecord& record) const;
   cib::Change change_of(const std::string& primitive, const std::string& primary,
