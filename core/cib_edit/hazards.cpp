@@ -327,6 +327,18 @@ void find_false_fencing(Strings& found, const Definition& resource) {
   }
 }
 
+/// The cycle of fence_sbd waits for the node's watchdog, and that of a heuristic fences nothing.
+void find_unverified_fencing(Strings& found, const Definition& device) {
+  if (device.agent.standard == "stonith" &&
+      equal_ignoring_case(device.parameter("method"), "cycle") &&
+      !cib::is_one_of(device.agent.type, {"fence_heuristics_ping", "fence_sbd"})) {
+    found.push_back(
+        formatted("fence device '{}' has method=cycle, so it can report a fencing before the node "
+                  "is off. Use method=onoff",
+                  id_of(device.element)));
+  }
+}
+
 /// The machine that a BMC controls. Empty for other devices, which select it by the target.
 std::string machine_of(const Definition& device) {
   const std::string& type = device.agent.type;
@@ -440,6 +452,7 @@ Findings findings_in(const cib::Document& cib) {
   for (const Definition& resource : resources) {
     find_resource_hazards(found.dangers, resource);
     find_false_fencing(found.dangers, resource);
+    find_unverified_fencing(found.dangers, resource);
   }
   find_shared_machines(found.dangers, resources);
   find_shared_devices(found.dangers, resources);

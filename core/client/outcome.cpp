@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/client/change_wait.h"
+#include "core/forecast/services.h"
 #include "core/forecast/steadiness.h"
 #include "core/report/name_list.h"
 #include "core/scheduler/read/reader.h"
@@ -20,6 +21,25 @@ namespace {
 constexpr Duration kHoldTime{2'500};
 constexpr Duration kLongestElection{60'000};
 constexpr int kMostFailures = 20;
+
+bool is_held(const model::ClusterState& state, const model::Resource& resource) {
+  return resource.target_role == model::Role::stopped || !resource.managed ||
+         state.options.stop_all_resources;
+}
+
+/// The promotable clones of `started` that have no promoted instance.
+Strings without_primary(const model::ClusterState& state, const std::set<std::string>& started) {
+  forecast::Providers providers = forecast::providers_of(state);
+  std::set<std::string> clones;
+  forecast::for_each_instance(state, [&](const forecast::Service& service, int index, bool) {
+    const model::Resource& instance = state.resource(index);
+    if (service.is_promoted_role && providers[service].empty() && started.contains(instance.base) &&
+        !is_held(state, instance)) {
+      clones.insert(service.resource);
+    }
+  });
+  return {clones.begin(), clones.end()};
+}
 
 }  // namespace
 
@@ -57,15 +77,20 @@ Status await_lasting_outcome(const Invocation& invocation, Duration limit, const
 }
 
 Status check_started(const model::ClusterState& state, std::set<std::string> started) {
+  const Strings unpromoted = without_primary(state, started);
   for (const model::Resource& resource : state.resources) {
-    const bool is_held = resource.target_role == model::Role::stopped || !resource.managed ||
-                         state.options.stop_all_resources;
-    if (!resource.failed && (is_held || !resource.running_on.empty())) {
+    if (!resource.failed && (is_held(state, resource) || !resource.running_on.empty())) {
       started.erase(resource.base);
     }
   }
-  if (started.empty()) {
+  if (started.empty() && unpromoted.empty()) {
     return Done{};
+  }
+  if (started.empty()) {
+    return fail(Errc::conflict,
+                formatted("the file was applied, but no instance of {} was promoted. See "
+                          "'mainstay status' and 'mainstay explain {}'",
+                          report::listed_names(unpromoted), unpromoted.front()));
   }
   return fail(Errc::conflict,
               formatted("the file was applied, but {} did not start. See "

@@ -23,8 +23,8 @@ struct Awaited {
 /// agent gets time to choose its primary.
 Status await_lasting_outcome(const Invocation& invocation, Duration limit, const Awaited& awaited);
 
-/// A verdict for Awaited::judge. Errors: one of `started` does not run, although it is enabled and
-/// managed.
+/// A verdict for Awaited::judge. Errors: one of `started` does not run or has no primary, although
+/// it is enabled and managed.
 Status check_started(const model::ClusterState& state, std::set<std::string> started);
 
 }  // namespace mainstay::cli

@@ -14,8 +14,6 @@
 namespace mainstay::forecast {
 namespace {
 
-using fencing::Device;
-
 Strings members_of(const model::ClusterState& state) {
   Strings names;
   for (const model::NodeState& node : state.nodes) {
@@ -86,7 +84,6 @@ Strings fencing_faults(const cib::Document& cib, const model::ClusterState& stat
     return {};
   }
   Strings faults = unfenceable_nodes(cib, state);
-  const Strings nodes = members_of(state);
   for (const pugi::xml_node& level :
        cib.root().child("configuration").child("fencing-topology").children()) {
     const std::string target = level.attribute("target").value();
@@ -96,17 +93,6 @@ Strings fencing_faults(const cib::Document& cib, const model::ClusterState& stat
     if (!target.empty() && std::ranges::none_of(state.nodes, is_target)) {
       faults.push_back(formatted("fencing level {} targets {}, which is not a cluster node",
                                  level.attribute("index").value(), target));
-    }
-  }
-  const std::vector<Device> devices =
-      nodes.empty() ? std::vector<Device>()
-                    : fencing::config_of(cib, state, nodes[0], fencing::Places::all).devices;
-  for (const Device& device : devices) {
-    const auto method = device.parameters.find("method");
-    if (method != device.parameters.end() && method->second == "cycle") {
-      faults.push_back(device.id +
-                       " has method=cycle, so its agent reports success without verifying that the "
-                       "node was powered off. Use method=onoff");
     }
   }
   return faults;

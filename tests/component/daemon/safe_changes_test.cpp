@@ -77,6 +77,12 @@ TEST_F(SafeChanges, FailAWaitForAPushedResourceThatDoesNotStart) {
   EXPECT_EQ(push("meta Good is-managed=false target-role=Stopped").code, 1);
   EXPECT_EQ(push("meta Good is-managed=true target-role=Started").code, 0);
   EXPECT_EQ(push("update Good" + broken).code, 1);
+  EXPECT_EQ(push("create Db ocf:pacemaker:Stateful state=" + path("db") + " promotable").code, 0);
+  EXPECT_THAT(push("create Idle ocf:pacemaker:Stateful state=" + path("idle") +
+                   " promotable; mainstay -f pushed.xml constraint location Idle-clone rule"
+                   " role=Promoted score=-INFINITY not_defined site")
+                  .text,
+              HasSubstr("no instance of Idle-clone was promoted"));
 }
 
 TEST_F(SafeChanges, EndATransientStandby) {

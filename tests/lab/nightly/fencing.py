@@ -30,7 +30,7 @@ def test_only_node_fences_itself(lab, admin):
     admin.type_until("node1", "mainstay status", expect=("would leave this node off", started("Other", "node1")))
     admin.claim(not bmcs.switched, "node1 was not switched")
     admin.chapter("A power cycle recovers the resource")
-    admin.type("node1", "mainstay stonith update ipmi-node1 method=cycle", code=None)
+    admin.type("node1", "mainstay stonith update ipmi-node1 method=cycle --force", code=None)
     poll("node1 to be switched off and on", lambda: len(bmcs.switched) == 2, 90)
     bmcs.boot("node1")
     admin.type_until("node1", "mainstay status", expect=(started("Stubborn", "node1"), started("Other", "node1")), timeout=90)

@@ -132,6 +132,9 @@ TEST(Hazards, AFencingThatHitsNoNodeOrTheWrongOne) {
               IsEmpty());
   EXPECT_THAT(hazards_of({device("A", "fence_virsh", "node1", {"pcmk_off_action", "status"})}),
               ElementsAre(HasSubstr("pcmk_off_action=status, so it reports a fencing")));
+  EXPECT_THAT(hazards_of({device("A", "fence_ipmilan", "node1", {"method", "Cycle"}),
+                          device("B", "fence_sbd", "node2", {"method", "cycle"})}),
+              ElementsAre(HasSubstr("'A' has method=cycle")));
 }
 
 TEST(Hazards, AReplicatedDatabaseBelowItsSupervisor) {

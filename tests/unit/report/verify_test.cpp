@@ -157,8 +157,6 @@ TEST(Verify, FindsTheClassicMistakesOfFencing) {
   EXPECT_THAT(faults_of({delayed, device_for("node2")}), IsEmpty());
   EXPECT_THAT(faults_of({delayed}), ElementsAre(HasSubstr("warning: no device can fence node2")));
   EXPECT_THAT(faults_of({device_for("node1"), device_for("node2")}), IsEmpty());
-  EXPECT_THAT(faults_of({delayed, device_for("node2", "method", "cycle")}),
-              ElementsAre(HasSubstr("ipmi-node2 has method=cycle")));
   EXPECT_THAT(faults_of({delayed, device_for("node2")},
                         {test::location("l", "ipmi-node2", "node1", "-INFINITY")}),
               ElementsAre(HasSubstr("no other online node is allowed to run ipmi-node2")));
