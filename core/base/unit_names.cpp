@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/format.h"
+
 namespace mainstay::systemd {
 namespace {
 
@@ -57,6 +59,11 @@ std::optional<std::string> type_of_unit_file(std::string_view path) {
     name.remove_suffix(suffix.size());
   }
   return std::string(name);
+}
+
+std::string guard_line(std::string_view unit, std::string_view resource, bool is_bypassed,
+                       std::string_view group) {
+  return formatted("{} {} {} {}", unit, resource, is_bypassed ? "bypassed" : "used", group);
 }
 
 }  // namespace mainstay::systemd

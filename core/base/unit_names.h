@@ -20,4 +20,8 @@ std::optional<std::string> unit_name(std::string_view type);
 /// files, and for templates, which are no units before they have an instance.
 std::optional<std::string> type_of_unit_file(std::string_view path);
 
+/// A line of the list of guarded units, without its line break.
+std::string guard_line(std::string_view unit, std::string_view resource, bool is_bypassed,
+                       std::string_view group);
+
 }  // namespace mainstay::systemd

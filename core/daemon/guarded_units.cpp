@@ -106,8 +106,7 @@ std::string text_of(const GuardedUnits& units) {
   std::string text = "# Only the cluster starts these units. mainstay rewrites this file.\n";
   for (const auto& [unit, owners] : units) {
     for (const UnitOwner& owner : owners) {
-      text += formatted("{} {} {} {}\n", unit, owner.resource,
-                        owner.bypasses_unit ? "bypassed" : "used", owner.group);
+      text += systemd::guard_line(unit, owner.resource, owner.bypasses_unit, owner.group) + "\n";
     }
   }
   return text;

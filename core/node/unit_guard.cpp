@@ -4,9 +4,9 @@
 #include <chrono>
 #include <utility>
 
-#include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/saved_state.h"
+#include "core/base/unit_names.h"
 
 namespace mainstay::node {
 
@@ -21,8 +21,7 @@ void UnitGuard::guard(const model::ManagedUnits& units) {
   permit(units);
   wanted_.clear();
   for (const model::ManagedUnit& each : units) {
-    wanted_.push_back(formatted("{} {} {} {}", each.unit, each.resource,
-                                each.is_bypassed ? "bypassed" : "used", each.group));
+    wanted_.push_back(systemd::guard_line(each.unit, each.resource, each.is_bypassed, each.group));
   }
   if (!installed_ && !runner_->running() && !files_.exists(RebootState::kGuardedUnits)) {
     installed_.emplace();
