@@ -128,6 +128,8 @@ def roll_back(lab, admin, started):
 
 
 def roll_back_a_new_cluster(lab, admin):
+    for host in lab.hosts.values():
+        files.write(host.root, "/etc/systemd/system/job.service", "[Service]\nExecStart=sleep infinity\n")
     web_cluster.create(admin, list(lab.hosts))
     lab.client.start(VIP)
     lab.client.wait_answer(time.monotonic())
@@ -139,7 +141,13 @@ def roll_back_a_new_cluster(lab, admin):
     # The CIBs of 0.1.0 to 0.3.0 have this feature set, which Debian 12's Pacemaker refuses.
     admin.type("node1", """mainstay cib | sed '/<cib /s/crm_feature_set="[^"]*"/crm_feature_set="3.16.2"/' >old.xml"""
                         " && mainstay cib push old.xml && mainstay cib | grep '<cib '", expect="3.16.2")
+    admin.type("node1", "mainstay resource create Job systemd:job --wait && cat /etc/mainstay/guarded-units", expect="job.service")
     roll_back(lab, admin, (r"VIP\s.*Started node2", r"Web\s.*Started node2"))
+
+    admin.chapter("Pacemaker can start the units that mainstay has guarded")
+    for node in lab.hosts:
+        admin.type(node, f"crm_resource --clear -r Job && crm_resource --ban -r Job -N {node} && crm_resource --wait", timeout=120)
+        admin.type(next(other for other in lab.hosts if other != node), "systemctl is-active job")
 
 
 @pytest.mark.requires("pacemakerd")

@@ -57,6 +57,8 @@ def guards(cluster):
     for name in ("node2", FAR):
         cluster.cli("resource unmanage Web")
         cluster.type_until(name, START)
+        for member in cluster.nodes:
+            cluster.type(member, "systemctl restart mainstayd && mainstay status wait")
         cluster.cli("resource manage Web && mainstay status wait")
         cluster.type(name, "systemctl is-active apache2", code=3)
         cluster.shows(r"Web\s.*Started node1")

@@ -27,6 +27,7 @@ from harness.writers import Writers
 
 PAGE = "docs/upgrading.md"
 VIP = "192.168.56.10"
+GUARD = "systemctl show -P DropInPaths apache2"
 KILLS = 5  # of the daemon
 AGENT = "/usr/lib/x86_64-linux-gnu/mainstay/agents/hello.so"
 
@@ -179,7 +180,9 @@ class Upgrade:
 
     def go_back(self, node):
         self.admin.chapter(f"{node} goes back to {PREVIOUS_RELEASE}")
+        self.admin.type_until(node, GUARD, expect="mainstay-guard")
         self.replace_package(node, self.old, self.downgrade, expect=PREVIOUS_RELEASE)
+        self.admin.type(node, f"test ! -e /etc/mainstay/guarded-units && {GUARD}", reject="mainstay-guard")
 
     def change(self, node):
         """An accepted change of the configuration, to be found at the end."""
