@@ -140,7 +140,8 @@ class Pair:
                 found.append(difference)
         if found:
             self.exclude_stale_monitor()
-            if any(re.search(SWAPPED_INSTANCES, journal) for journal in self.theirs.journals()):
+            if all(each.startswith("P on ") for each in found) and any(
+                    re.search(SWAPPED_INSTANCES, journal) for journal in self.theirs.journals()):
                 raise NotComparable("Pacemaker restarted an instance only to give it another number")
             raise LabError("\n    ".join(["the sequences of actions differ", *found]))
         self.on_both(ManagedCluster.forget_actions)
