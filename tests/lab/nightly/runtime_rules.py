@@ -106,6 +106,7 @@ def test_remote_monitor_outlasts_a_silent_cluster(lab, cluster):
 @pytest.mark.hosts(debs=DEBS)
 def test_remote_tools_return_without_membership(lab, cluster):
     cluster.add_remote()
+    cluster.cli("resource create Db ocf:pacemaker:Dummy clone --wait")  # Only a node with a clone may write other nodes' attributes.
     cluster.cli("cluster config update totem token=60000")
     cluster.type_until("node1", "corosync-cmapctl -g runtime.config.totem.token", expect=r"60\d{3}")
     holder = lab.hosts[cluster.node_of(FAR)]
